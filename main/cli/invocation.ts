@@ -34,15 +34,6 @@ export function keyNamed(call: Invocation): KeyName {
   return { bucket: call.word(0, 'BUCKET'), key: call.word(1, 'KEY') };
 }
 
-export function pagingOptionsOf(call: Invocation): Readonly<Record<'after' | 'limit', string | undefined>> {
-  return { after: call.option('after'), limit: call.option('limit') };
-}
-
-/** The line that tells how to get the next page; empty on the last page. */
-export function nextPage({ next }: { readonly next?: string | undefined }): string {
-  return next === undefined ? '' : `more: --after ${next}\n`;
-}
-
 /** The fields of an invocation that address the member on a data folder. */
 export type Member = Pick<Invocation, 'dataDir' | 'client' | 'api'>;
 

@@ -72,7 +72,7 @@ export const OPTIONS = {
   fields: { value: 'COLUMNS', help: 'Show only these comma-separated columns' },
   prefix: { value: 'PREFIX', help: 'Limit to keys that start with PREFIX' },
   'cursor-file': { value: 'FILE', help: 'Resume from the cursor in this file, and update it' },
-  partial: { help: 'Allow a feed of only the keys this member stores' },
+  partial: { help: 'Accept the changes of only the keys this member stores' },
   after: { value: 'KEY', help: 'Start after this key' },
   limit: { value: 'N', help: 'Show at most N rows (up to 1,000)' },
   for: { value: 'me|all', help: 'Show your reminders, including those for everyone, or all reminders' },
@@ -96,7 +96,7 @@ export const OPTIONS = {
   amounts: { help: 'Read new columns of amounts, such as 1.249,50 €, as money' },
   'keep-text': { help: 'Read columns with cells such as 1.0 as text' },
   respelled: { help: 'Match keys that a spreadsheet reformatted, such as 7 for 007' },
-  reachable: { help: 'Export the available data, even if devices are offline' },
+  reachable: { help: 'Accept a result that may be out of date or incomplete' },
   all: { help: 'Include all kinds of jobs' },
   deleted: { help: 'Include deleted keys' },
   loose: { help: 'Also match parts of words, other spellings and one typo' },
@@ -123,7 +123,7 @@ export const OPTIONS = {
 } as const satisfies Readonly<Record<string, Option>>;
 
 export const GLOBAL_OPTIONS = ['data-dir', 'team', 'json'] as const;
-export const READING = ['r', 'sloppy', 'timeout-ms'] as const;
+export const READING = ['r', 'sloppy', 'timeout-ms', 'reachable'] as const;
 export const CONDITIONS = ['if-match', 'if-absent'] as const;
 export const WRITING = ['write-id', 'w', 'fallback', 'sloppy', 'timeout-ms'] as const;
 

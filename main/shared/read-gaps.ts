@@ -11,6 +11,8 @@ export interface ReadMarks {
   readonly gap?: true | undefined;
   readonly away?: readonly string[] | undefined;
   readonly owners?: number | undefined;
+  /** Says what the answer lacks, if the caller has found that itself. */
+  readonly omitted?: string | undefined;
   readonly warnings?: readonly QueryWarning[] | undefined;
 }
 
@@ -21,6 +23,7 @@ export interface GapOptions {
   readonly fallback?: boolean | undefined;
   readonly sloppy?: boolean | undefined;
   readonly here?: boolean | undefined;
+  readonly ownCopy?: boolean | undefined;
   readonly r?: number | string | undefined;
   readonly w?: number | string | undefined;
 }
@@ -41,7 +44,7 @@ export function refusedGap(marks: ReadMarks, options: GapOptions): ReadGap | und
   const devices = [...new Set([...away, ...(history?.silent ?? [])])];
   const warns = (code: QueryWarning['code']): boolean => warnings.some((warning) => warning.code === code);
   if (options.allowPartial !== true) {
-    const reason = warnings.find((warning) => warning.omits)?.message;
+    const reason = marks.omitted ?? warnings.find((warning) => warning.omits)?.message;
     if (reason !== undefined) return { kind: 'partial', devices, reason };
     if (history?.cut === true) return { kind: 'partial', devices, reason: 'The history is too long for one answer.' };
     if (partial === true || ('length' in partial && partial.length > 0) || warns('UNREADABLE'))
@@ -52,10 +55,11 @@ export function refusedGap(marks: ReadMarks, options: GapOptions): ReadGap | und
 }
 
 /** @param owners The number of the key's owners. Without it, only a quorum of one counts as less than a majority. */
-function acceptsStale({ allowStale, allowPartial, fallback, sloppy, here, r, w }: GapOptions, owners = 0): boolean {
+function acceptsStale(options: GapOptions, owners = 0): boolean {
+  const { allowStale, allowPartial, fallback, sloppy, here, ownCopy, r, w } = options;
   const isMinority = (quorum: GapOptions['r']): boolean =>
     quorum === 'one' || quorum === 'any' || Number(quorum) <= Math.max(1, owners / 2);
-  return allowStale ?? ([allowPartial, fallback, sloppy, here].includes(true) || [r, w].some(isMinority));
+  return allowStale ?? ([allowPartial, fallback, sloppy, here, ownCopy].includes(true) || [r, w].some(isMinority));
 }
 
 /**

@@ -60,6 +60,12 @@ export function staleHeaders({ away = [] }: Pick<MissesSome, 'away'>): readonly 
   return ['X-Maybe-Stale', 'true', ...(away.length > 0 ? ['X-Away', away.slice(0, LISTED_MAX).join(', ')] : [])];
 }
 
+/** The same fields as trailers, for a mark that an export gets after its headers were sent. */
+export function staleTrailers(gaps: Partial<OfflineDeviceCollector['gaps']> = {}): Readonly<Record<string, string>> {
+  if (gaps.maybeStale !== true) return {};
+  return { 'X-Maybe-Stale': 'true', ...(gaps.away && { 'X-Away': gaps.away.slice(0, LISTED_MAX).join(', ') }) };
+}
+
 export function markStale(response: ServerResponse, missed: Pick<MissesSome, 'away'>): void {
   const headers = staleHeaders(missed);
   for (let at = 0; at < headers.length; at += 2) response.setHeader(headers[at] ?? '', headers[at + 1] ?? '');

@@ -8,6 +8,7 @@ export const DEVICE_GROUPS: readonly CommandGroup[] = [
     commands: [
       defineCommand('space', {
         does: 'Show disk usage for this device and the team',
+        options: ['reachable'],
         examples: ['ringleaf space'],
         load: async () => (await import('../records/trash-commands.ts')).space,
       }),
@@ -36,7 +37,7 @@ The setting is saved. "ringleaf start --keep-everything" turns it on at every st
       defineCommand('local', {
         words: '[BUCKET [PREFIX]]',
         does: 'Show which files are stored on this device',
-        options: ['bytes-max', 'after', 'limit'],
+        options: ['bytes-max', 'after', 'limit', 'reachable'],
         examples: ['ringleaf local files'],
         load: async () => (await import('../records/local-commands.ts')).local,
       }),

@@ -11,23 +11,29 @@ import { inAscii } from '../output/ascii-json.ts';
 import { CliError, type ExitCode } from '../exit-codes.ts';
 import { saveTo } from '../input/files.ts';
 import type { Invocation } from '../invocation.ts';
+import { requireWhole } from '../output/gaps.ts';
 
 const MAY_REVIVE =
   'importing this archive into the same team also restores items that the team has deleted permanently. To export only the changes that this device had not synced, use --unsynced';
 
 export async function exportStored(call: Invocation, folder: string): Promise<ExitCode> {
   const isPart = call.words.length > 0 || call.option('bucket') !== undefined || call.option('format') !== undefined;
-  if (isPart || call.has('reachable'))
+  if (isPart)
     throw new CliError(
       1,
-      '--from backs up all records in a folder, and can only be combined with --file and --unsynced',
+      '--from backs up all records in a folder, and can only be combined with --file, --unsynced and --reachable',
     );
   const isUnsynced = call.has('unsynced');
   const records = await opened(folder, isUnsynced);
   try {
     for (const warning of records.warnings) call.warn(warning);
     if (!isUnsynced && isArchive(folder)) call.warn(MAY_REVIVE);
-    const lines = Readable.from(inBytes(isUnsynced ? records.divide().unsynced : records.lines));
+    const whole = async function* (): AsyncGenerator<Uint8Array, void> {
+      yield* inBytes(isUnsynced ? records.divide().unsynced : records.lines);
+      const omitted = records.lacksSome() ? 'Some records are damaged on this disk.' : undefined;
+      await requireWhole(call, 'this export', { omitted });
+    };
+    const lines = Readable.from(whole());
     const file = call.option('file') ?? '-';
     if (file === '-')
       await pipeline(process.platform === 'win32' ? inAscii(lines) : lines, process.stdout, { end: false });
@@ -35,7 +41,6 @@ export async function exportStored(call: Invocation, folder: string): Promise<Ex
       const bytes = await saveTo(file, lines);
       call.print({ file, bytes }, () => `exported to ${file}: ${bytes.toLocaleString('en')} bytes\n`);
     }
-    if (records.lacksSome()) call.warn('some records were skipped because they are damaged on this disk');
     return 0;
   } finally {
     await records.close();

@@ -7,12 +7,13 @@ import type { BackupDamage, FileImportReport, ImportReport, SheetReport } from '
 import { REPORTED_ROWS_MAX } from '../../exchange/sheets/sheet.ts';
 import { inAscii } from '../output/ascii-json.ts';
 import { warnOfAbsent } from '../output/absent.ts';
+import { explainRefusal, USE_REACHABLE, wholeBody } from './export-gaps.ts';
 import { isDailyBackup, restoreParams } from './backup-commands.ts';
 import { requireBackupBucket } from './backup-of.ts';
 import { CliError, failureCode, type ExitCode } from '../exit-codes.ts';
 import { warnOfExpiry } from '../records/expiry-command.ts';
 import { openInputFile, saveTo } from '../input/files.ts';
-import { exportFolder, USE_REACHABLE, USE_TITLES, warnOfFormulaRisks, warnOfMissing } from './folder-export.ts';
+import { exportFolder, USE_TITLES, warnOfFormulaRisks } from './folder-export.ts';
 import { withProgress, warnOfStaleLinks } from '../output/follow-job.ts';
 import { holdsFiles, importFiles, printReport, refuseForeignJson, undoImportCommand } from './import-files.ts';
 import type { Invocation } from '../invocation.ts';
@@ -46,8 +47,11 @@ export async function exportAll(call: Invocation): Promise<ExitCode> {
   const file = call.option('file') ?? '-';
   if (format === 'zip' && file === '-' && process.stdout.isTTY)
     throw new CliError(1, "can't write a zip to the terminal; use --file FILE");
-  const answer = await call.client.stream(exportRequest(call, bucket, format));
-  const advice = format === 'zip' && !call.has('reachable') ? `. If devices are offline, ${USE_REACHABLE}` : '';
+  const answer = await call.client
+    .stream(exportRequest(call, bucket, format))
+    .catch((error: unknown) => explainRefusal(call, error));
+  const body = await wholeBody(call, answer);
+  const advice = !call.has('reachable') ? `. If devices are offline, ${USE_REACHABLE}` : '';
   const brokeOff = (error: unknown): never => {
     throw error instanceof CliError
       ? error
@@ -65,13 +69,13 @@ export async function exportAll(call: Invocation): Promise<ExitCode> {
         yield piece;
       }
     };
-    await pipeline(isRewritten ? inAscii(answer) : answer, counted, process.stdout, { end: false }).catch(brokeOff);
+    await pipeline(isRewritten ? inAscii(body) : body, counted, process.stdout, { end: false }).catch(brokeOff);
   } else {
-    bytes = await saveTo(file, answer).catch(brokeOff);
+    bytes = await saveTo(file, body).catch(brokeOff);
     call.print({ file, bytes }, () => `exported to ${file}: ${bytes.toLocaleString('en')} bytes\n`);
   }
   await warnOfOther(call, bucket, file, bytes);
-  await warnOfGaps(call, answer);
+  warnOfContents(call, answer);
   return 0;
 }
 
@@ -84,10 +88,11 @@ function exportRequest(call: Invocation, bucket: string | undefined, format: str
   if (format === undefined || format === 'zip')
     return { path: at('export'), query: { bucket, format, reachable: call.has('reachable'), ...titles } };
   if (bucket === undefined) throw new CliError(1, `a table export needs a bucket: export BUCKET --format ${format}`);
-  if (call.has('reachable'))
-    throw new CliError(1, '--reachable only applies to backups and plain files; a table export needs a quorum');
   const base = call.has('base') && { base: true };
-  return { path: at('buckets', bucket, 'export'), query: { format, view: call.option('view'), ...titles, ...base } };
+  return {
+    path: at('buckets', bucket, 'export'),
+    query: { format, view: call.option('view'), reachable: call.has('reachable'), ...titles, ...base },
+  };
 }
 
 /** Warns if the export is probably not what the user intended. */
@@ -103,16 +108,8 @@ async function warnOfOther(call: Invocation, bucket: string | undefined, file: s
     );
 }
 
-/** Warns if the export may be incomplete. Call this after the body is read, when the trailers are available. */
-async function warnOfGaps(call: Invocation, answer: IncomingMessage): Promise<void> {
-  const away = answer.headers['x-away'];
-  if (typeof away === 'string') await warnOfAbsent(call, 'this export may be out of date', away.split(', '));
-  else if (answer.headers['x-maybe-stale'] === 'true')
-    call.warn("this export may be out of date: it contains this device's data, but too few other devices responded");
-  const withoutContents = Number(answer.trailers['x-without-contents'] ?? 0);
-  if (withoutContents > 0)
-    call.warn(`${withoutContents} files were exported without their contents, which are on offline devices`);
-  warnOfMissing(call, Number(answer.trailers['x-missing'] ?? 0));
+/** Call this after the body is read, when the trailers are available. */
+function warnOfContents(call: Invocation, answer: IncomingMessage): void {
   const [leftOut, inConflict] = ['x-left-out', 'x-in-conflict'].map((name) => Number(answer.headers[name] ?? 0));
   const withoutBase = Number(answer.headers['x-without-base'] ?? 0);
   if (answer.headers['x-stored-names'] === 'true') call.warn(USE_TITLES);

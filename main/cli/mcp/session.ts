@@ -6,6 +6,8 @@ import { warnOfNoBucket } from '../output/no-bucket.ts';
 /** The chosen team's member, limited to the assistant's folders. */
 export interface Session extends Member {
   readonly buckets: readonly string[];
+  /** Names the devices that a read is missing. The scope does not cover the list of members. */
+  readonly team: Pick<Member['api'], 'members'>;
   /** Maps each value of `--bucket`, which may be a title, to its bucket. */
   readonly bucketOf: ReadonlyMap<string, string | undefined>;
 }
@@ -32,5 +34,5 @@ async function openSession(given: Invocation, folders: readonly string[]): Promi
   // This fails for an invalid bucket name, and for an outdated member.
   await member.api.buckets({});
   for (const bucket of buckets) await warnOfNoBucket(call, bucket);
-  return { ...member, buckets, bucketOf: new Map(folders.map((folder, at) => [folder, named[at]])) };
+  return { ...member, buckets, team: call.api, bucketOf: new Map(folders.map((folder, at) => [folder, named[at]])) };
 }

@@ -6,12 +6,15 @@ import type { StandardSchemaWithJSON, ToolAnnotations } from '@modelcontextproto
 import { type ConversionConfig, toStandardJsonSchema } from '@valibot/to-json-schema';
 import * as v from 'valibot';
 import { typeOfName } from '../../base/formats/name-type.ts';
-import type { KeyName, ReadResult, Sibling, WriteResult } from '../../contract/index.ts';
+import type { ApiErrorBody, KeyName, ReadResult, Sibling, WriteResult } from '../../contract/index.ts';
+import type { GapOptions } from '../../shared/read-gaps.ts';
 import { hasCode } from '../../shared/reads.ts';
 import type { Member } from '../invocation.ts';
 import { at, type MemberRequest } from '../connection/member-client.ts';
 import { patchBody } from '../connection/patch-body.ts';
 import { byKeyOrTitle } from '../connection/titled-rows.ts';
+import { CliError, jobError } from '../exit-codes.ts';
+import { gapError, type Marks, marksOfMiss } from '../output/gaps.ts';
 import { resolveChanges, resolveRow } from './labels.ts';
 import type { Session } from './session.ts';
 import { WriteIds } from './write-ids.ts';
@@ -41,6 +44,14 @@ const paging = {
   after: v.optional(text('The "next" of the previous answer.')),
 };
 
+const acceptance = {
+  allowStale: v.optional(
+    v.pipe(v.boolean(), v.description('Accepts an answer that may lack the changes on offline devices.')),
+  ),
+  allowPartial: v.optional(v.pipe(v.boolean(), v.description('Also accepts an answer that omits notes or rows.'))),
+};
+type Acceptance = Pick<GapOptions, keyof typeof acceptance>;
+
 /** Without a session, the buckets behind titles are unknown and cannot be listed. */
 export function bucketSchema(session: Session | undefined): v.GenericSchema<string> {
   return session === undefined ? text('A "bucket" from "folders".') : v.picklist(session.buckets);
@@ -64,23 +75,34 @@ export function readingTools(bucket: v.GenericSchema<string>): readonly Tool[] {
     }),
     tool('list', READS, {
       description: 'Lists the keys of the notes, rows and files in a folder.',
-      input: { bucket, prefix: v.optional(text('Only keys that begin with this.')), ...paging },
-      run: (input, { api }) => api.keys(input),
+      input: { bucket, prefix: v.optional(text('Only keys that begin with this.')), ...paging, ...acceptance },
+      run: whole((input, { api }) => api.keys(input)),
     }),
     tool('search', READS, {
       description: 'Searches titles, text, fields and the text of files. Every word has to match.',
-      input: { q: text('The words to find.'), bucket: v.optional(bucket), ...paging },
-      run: (input, { api }) => api.search({ ...input, loose: true }),
+      input: { q: text('The words to find.'), bucket: v.optional(bucket), ...paging, ...acceptance },
+      run: whole((input, { api }) => api.search({ ...input, loose: true })),
     }),
     tool('read', READS, {
       description:
         'Reads a note or row. Several siblings are a conflict that people have to merge. A long text continues at "nextOffset". "etag" comes only with a whole text.',
-      input: { bucket, key, offset: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0)), 0) },
-      run: ({ offset, ...given }, member) =>
-        byKeyOrTitle(member, given, async (name) => ({
-          ...(name.key !== given.key && name),
-          ...excerptOf(await read(member, name), offset),
-        })),
+      input: {
+        bucket,
+        key,
+        offset: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0)), 0),
+        allowStale: acceptance.allowStale,
+      },
+      async run({ offset, allowStale, ...given }, session) {
+        const { name, result } = await byKeyOrTitle(session, given, async (found) => ({
+          name: found,
+          result: await read(session, found, allowStale),
+        })).catch(async (error: unknown) => {
+          await requireAccepted(session, marksOfMiss(error), { allowStale });
+          throw error;
+        });
+        await requireAccepted(session, result, { allowStale });
+        return { ...(name.key !== given.key && name), ...excerptOf(result, offset) };
+      },
     }),
     tool('query', READS, {
       description: 'Filters and sorts the rows of a table. The values include computed columns.',
@@ -91,11 +113,12 @@ export function readingTools(bucket: v.GenericSchema<string>): readonly Tool[] {
         sort: v.optional(text('Columns, separated by commas. A leading "-" sorts in descending order.')),
         fields: v.optional(text('The columns to return, separated by commas.')),
         ...paging,
+        ...acceptance,
       },
-      async run(input, { api }) {
+      run: whole(async (input, { api }) => {
         const page = await api.queryRecords(input);
         return { ...page, records: page.records.map(({ context: _, ...record }) => record) };
-      },
+      }),
     }),
     tool('due', READS, {
       description: 'Lists the dates with a reminder that are overdue, due today or coming.',
@@ -103,8 +126,9 @@ export function readingTools(bucket: v.GenericSchema<string>): readonly Tool[] {
         for: v.optional(v.picklist(['me', 'all']), 'me'),
         days: v.optional(integer(0, 366), 30),
         limit: paging.limit,
+        ...acceptance,
       },
-      run: (input, { api }) => api.due(input),
+      run: whole((input, { api }) => api.due(input)),
     }),
   ];
 }
@@ -117,8 +141,8 @@ export function writingTools(bucket: v.GenericSchema<string>): readonly Tool[] {
   );
   const ids = new WriteIds();
   const retriable =
-    <Input extends object>(run: (input: Input, member: Member, writeId: string) => Promise<unknown>) =>
-    (input: Input, member: Member, signal: AbortSignal) =>
+    <Input extends object>(run: (input: Input, member: Session, writeId: string) => Promise<unknown>) =>
+    (input: Input, member: Session, signal: AbortSignal) =>
       ids.run(input, signal, (writeId) => run(input, member, writeId));
   const write = async (member: Member, name: KeyName, request: Omit<MemberRequest, 'path'>) => {
     const { acks, siblings, maybeStale } = await member.client.json<WriteResult>({ ...request, path: pathOf(name) });
@@ -156,7 +180,7 @@ export function writingTools(bucket: v.GenericSchema<string>): readonly Tool[] {
       input: { bucket, key, text: text('The whole new text.'), etag },
       run: retriable(({ text: body, etag: tag, ...given }, member, writeId) =>
         byKeyOrTitle(member, given, async (name) => {
-          const current = (await read(member, name)).siblings.find(({ deleted }) => !deleted);
+          const current = (await read(member, name, true)).siblings.find(({ deleted }) => !deleted);
           if (current === undefined || textOf(current) === undefined) throw new Error('This key holds no text.');
           const contentType = current.contentType.replace(/charset=[^;]*/i, 'charset=utf-8');
           return put(
@@ -241,18 +265,38 @@ function portableSchema(schema: v.GenericSchema): StandardSchemaWithJSON {
   return { '~standard': { ...standard, jsonSchema: { ...jsonSchema, input } } };
 }
 
+/** Makes a read fail if its answer has a gap that the assistant has not accepted. */
+function whole<Input extends Acceptance>(
+  run: (input: Omit<Input, keyof Acceptance>, session: Session) => Promise<Marks>,
+): (input: Input, session: Session) => Promise<Marks> {
+  return async ({ allowStale, allowPartial, ...input }, session) => {
+    const answer = await run(input, session);
+    await requireAccepted(session, answer, { allowStale: allowPartial === true || allowStale, allowPartial });
+    return answer;
+  };
+}
+
+async function requireAccepted({ team }: Session, marks: Marks, options: Acceptance): Promise<void> {
+  const refusal = await gapError(team, marks, options, ({ kind }) =>
+    kind === 'stale' ? 'allowStale: true' : 'allowPartial: true',
+  );
+  if (refusal !== undefined) throw jobError(refusal);
+}
+
 function pathOf({ bucket, key: name }: KeyName): string {
   return at('buckets', bucket, 'keys', name);
 }
 
-/** Without a quorum, returns what the reachable devices have. */
-async function read({ client }: Member, name: KeyName): Promise<ReadResult> {
+/** @param allowStale Returns what the reachable devices have if no quorum answers. */
+async function read(session: Session, name: KeyName, allowStale = false): Promise<ReadResult> {
   const request = { path: pathOf(name), headers: { accept: 'application/json' } };
   try {
-    return await client.json<ReadResult>(request);
+    return await session.client.json<ReadResult>(request);
   } catch (error) {
-    if (!hasCode(error, 'QUORUM_UNREACHABLE')) throw error;
-    return { ...(await client.json<ReadResult>({ ...request, query: { r: 'one' } })), maybeStale: true };
+    if (!(error instanceof CliError) || error.api?.code !== 'QUORUM_UNREACHABLE') throw error;
+    const { silent } = JSON.parse(error.api.body) as ApiErrorBody;
+    await requireAccepted(session, { maybeStale: true, away: silent }, { allowStale });
+    return { ...(await session.client.json<ReadResult>({ ...request, query: { r: 'one' } })), maybeStale: true };
   }
 }
 

@@ -1,5 +1,5 @@
 /** Names the offline devices that a result may be missing data from. */
-import type { ApiErrorBody, Indexed, Unindexed } from '../../contract/index.ts';
+import type { ApiErrorBody, Unindexed } from '../../contract/index.ts';
 import { CliError } from '../exit-codes.ts';
 import type { Invocation } from '../invocation.ts';
 import { showName } from './table.ts';
@@ -23,14 +23,6 @@ export async function formatMemberNames(call: Invocation, members: readonly stri
 export async function warnOfAbsent(call: Invocation, what: string, away: readonly string[] | undefined): Promise<void> {
   if (away !== undefined && away.length > 0)
     call.warn(`${what}: couldn't reach ${await formatMemberNames(call, away)}, which may have unsynced changes`);
-}
-
-/** Warns of the gaps in an answer from the search indexes. */
-export function warnOfIndexGaps(call: Invocation, found: Omit<Indexed, 'complete'>): void {
-  warnOfUnindexed(call, found);
-  if (found.partial === true) call.warn("some devices didn't respond, so results may be incomplete");
-  if (found.maybeStale === true)
-    call.warn('this device was removed from the team: results may be out of date or incomplete');
 }
 
 export function warnOfUnindexed(call: Invocation, { unindexed = [] }: Unindexed): void {

@@ -1,7 +1,7 @@
 /** Formats tables and untrusted text for the terminal. */
 export function formatTerminalTable(head: readonly string[], rows: readonly (readonly unknown[])[]): string {
   const cells = [head, ...rows.map((row) => row.map(show))];
-  const widths = head.map((_, column) => Math.max(...cells.map((row) => (row[column] ?? '').length)));
+  const widths = head.map((_, column) => cells.reduce((width, row) => Math.max(width, row[column]?.length ?? 0), 0));
   const padded = cells.map((row) => row.map((cell, column) => cell.padEnd(widths[column] ?? 0)));
   return textOfLines(padded.map((row) => row.join('  ').trimEnd()));
 }

@@ -1,11 +1,12 @@
 /** The command that writes, deletes and reads many keys in one request. */
-import type { BatchResult } from '../../contract/index.ts';
+import type { ApiErrorBody, BatchResult } from '../../contract/index.ts';
 import { inOptionSpelling } from '../output/absent.ts';
 import { exitCodeOf, type ExitCode } from '../exit-codes.ts';
 import type { Invocation } from '../invocation.ts';
 import { readJsonInput } from '../input/json-input.ts';
 import { readQuery, writeQuery } from './key-commands.ts';
 import { at } from '../connection/member-client.ts';
+import { refusalOf, warnOfGap } from '../output/gaps.ts';
 import { showName, formatTerminalTable } from '../output/table.ts';
 
 type Item = BatchResult[keyof BatchResult][number];
@@ -17,13 +18,14 @@ const VALUE_CHARS_MAX = 60;
 export async function batch(call: Invocation): Promise<ExitCode> {
   const path = at('buckets', call.word(0, 'BUCKET'), 'batch');
   const lists = await readJsonInput(call.either(call.option('file'), call.words[1]) ?? '-');
-  const result = await call.client.json<BatchResult>({
+  const answer = await call.client.json<BatchResult>({
     method: 'POST',
     path,
     query: { ...readQuery(call), ...writeQuery(call) },
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify(lists),
   });
+  const result = { ...answer, gets: await withoutGaps(call, answer) };
   const { puts, deletes, gets } = result;
   const rows = Object.entries({ put: puts, delete: deletes, get: gets }).flatMap(([request, items]) =>
     items.map((item: Item) => [request, showName(item.key), item.status, summaryOf(item)]),
@@ -31,6 +33,23 @@ export async function batch(call: Invocation): Promise<ExitCode> {
   call.print(result, () => formatTerminalTable(['request', 'key', 'status', 'result'], rows));
   const codes = new Set([...puts, ...deletes, ...gets].map(exitCodeOfItem));
   return WORST_FIRST.find((code) => codes.has(code)) ?? 0;
+}
+
+/** A marked get fails like any other key. The batch's writes keep their results. */
+async function withoutGaps(call: Invocation, { puts, deletes, gets }: BatchResult): Promise<BatchResult['gets']> {
+  const byMarks = new Map<string, ApiErrorBody | undefined>();
+  const checked: BatchResult['gets'][number][] = [];
+  for (const item of gets) {
+    const marks = JSON.stringify([item.maybeStale, item.away]);
+    if (!byMarks.has(marks)) byMarks.set(marks, await refusalOf(call, item));
+    const refusal = byMarks.get(marks);
+    checked.push(refusal === undefined ? item : { key: item.key, status: 503, ...refusal });
+  }
+  const refusal = [...byMarks.values()].find((one) => one !== undefined);
+  const hasWrites = puts.length + deletes.length > 0;
+  if (refusal !== undefined) call.warn(refusal.message + (hasWrites ? " Don't repeat the writes that succeeded." : ''));
+  else await warnOfGap(call, 'some values', gets.find(({ maybeStale }) => maybeStale) ?? {});
+  return checked;
 }
 
 function exitCodeOfItem(item: Item): ExitCode {

@@ -3,7 +3,8 @@ import type { CommentName, RecordComment, ThreadComment, ThreadStatus } from '..
 import { keyTexts } from '../connection/titled-rows.ts';
 import { CliError, type ExitCode } from '../exit-codes.ts';
 import { type Invocation, keyNamed } from '../invocation.ts';
-import { warnOfIndexGaps } from '../output/absent.ts';
+import { requireWhole } from '../output/gaps.ts';
+import { PAGE_ROWS_MAX, printsAll } from '../output/pages.ts';
 import { readJsonInput } from '../input/json-input.ts';
 import { show, showName, textOfLines } from '../output/table.ts';
 
@@ -52,11 +53,14 @@ export async function reopenCommentCommand(call: Invocation): Promise<ExitCode> 
 export async function inbox(call: Invocation): Promise<ExitCode> {
   const list = await call.api.inbox({
     unread: call.has('unread'),
-    limit: call.option('limit'),
+    limit: printsAll(call) ? PAGE_ROWS_MAX : call.option('limit'),
     ...(call.has('notices') && { notices: true }),
     ...(call.has('clashes') && { clashes: true }),
   });
   const { notices = [], clashes = [] } = list;
+  const isFull = printsAll(call) && [list.items, notices, clashes].some(({ length }) => length >= PAGE_ROWS_MAX);
+  const omitted = isFull ? `At most ${PAGE_ROWS_MAX} items are listed; add --unread or --limit.` : undefined;
+  await requireWhole(call, 'this list', { ...list, omitted });
   const others = clashes.map(({ bucket, other }) => ({ bucket, ...other }));
   const keyText = await keyTexts(call, [...list.items, ...notices, ...clashes, ...others]);
   const headed = list.items.map(
@@ -74,8 +78,6 @@ export async function inbox(call: Invocation): Promise<ExitCode> {
     const heading = `clash in ${showName(bucket)}${resource === undefined ? '' : ` for ${showName(resource)}`}`;
     headed.push(`${heading}\n${line(own)}\n${line(other)}  ${other.by.map(showName).join(', ')}\n`);
   }
-  if (!list.complete) call.warn('The search index is being built, so comments may be missing.');
-  warnOfIndexGaps(call, list);
   return call.print(list, () => headed.join('\n'));
 }
 

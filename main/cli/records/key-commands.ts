@@ -20,6 +20,7 @@ import { refusedWithNames, warnOfAbsent } from '../output/absent.ts';
 import { decodeManifest, encodeManifest, storedTypeOf } from '../../base/formats/manifest.ts';
 import { CliError, type ExitCode } from '../exit-codes.ts';
 import { saveTo } from '../input/files.ts';
+import { requireSureMiss, requireWhole, warnOfGap } from '../output/gaps.ts';
 import { withProgress } from '../output/follow-job.ts';
 import { keyNamed, type Invocation } from '../invocation.ts';
 import { givenBody, receiveLarge, sendLarge, type LargeBody } from './large-files.ts';
@@ -40,14 +41,17 @@ const HALF_RESTORED =
 const LETTER_BYTES_MAX = 4;
 
 export async function get(call: Invocation): Promise<ExitCode> {
-  const result = await read(call, call.has('contexts') ? { contexts: true } : {});
+  const contexts = call.has('contexts') ? ({ contexts: true } as const) : {};
+  const { result, choice } = await orReachable(call, (asked) => fetchKey(call, { ...asked, ...contexts }));
+  await requireWhole(call, 'this value', result);
   const [only, ...more] = result.siblings;
   const target = call.option('file') ?? '-';
   const isToFile = target !== '-' && only !== undefined && more.length === 0;
   if (only?.file !== undefined && more.length === 0 && (isToFile || !call.json)) {
-    const bytes = Readable.from(receiveLarge(call, { path: keyPath(call), query: readQuery(call) }, only), {
-      objectMode: false,
-    });
+    const bytes = Readable.from(
+      receiveLarge(call, { path: keyPath(call), query: { ...readQuery(call), ...choice } }, only),
+      { objectMode: false },
+    );
     await (isToFile ? saveTo(target, bytes) : pipeline(bytes, process.stdout, { end: false }));
   } else if (isToFile) await saveTo(target, bytesOf(only));
   else if (call.json) call.out(`${JSON.stringify(result)}\n`);
@@ -136,7 +140,7 @@ export async function del(call: Invocation): Promise<ExitCode> {
   const context = await seenContext(
     call,
     'nothing was deleted, because the key has siblings. Run "ringleaf resolve" first, or add --context CONTEXT to delete them all',
-  );
+  ).catch((error: unknown) => requireSureMiss(call, error));
   return context === undefined ? 3 : remove(call, context);
 }
 
@@ -178,10 +182,11 @@ export async function resolveCommand(call: Invocation): Promise<ExitCode> {
 }
 
 export async function history(call: Invocation): Promise<ExitCode> {
-  return call.print(await earlier(call), ({ versions, partial, context }) => {
+  const { result } = await orReachable(call, (choice) => earlier(call, choice));
+  await requireWhole(call, 'this history', result);
+  return call.print(result, ({ versions, context }) => {
     const rows = versions.map((one) => [one.dot, one.writtenAt, writerOf(one), typeOf(one), preview(one)]);
-    const more = partial === undefined ? '' : `there may be more: ${partial.silent.length} replicas did not answer\n`;
-    return `${formatTerminalTable(['version', 'written', 'by', 'type', 'value'], rows)}${more}context ${context}\n`;
+    return `${formatTerminalTable(['version', 'written', 'by', 'type', 'value'], rows)}context ${context}\n`;
   });
 }
 
@@ -268,6 +273,17 @@ function beforeWrite<T>(call: Invocation, run: (call: Invocation, choice: ReadCh
   return readForWrite(options, (choice) => run(call, choice));
 }
 
+/** Runs the read of `get` or `history`. With `--reachable`, one device is enough if no quorum answers. */
+async function orReachable<T extends object>(
+  call: Invocation,
+  run: (choice: ReadChoice) => Promise<T>,
+): Promise<{ readonly result: T; readonly choice: ReadChoice }> {
+  return readForWrite({ r: call.option('r'), fallback: call.has('reachable') }, async (choice) => ({
+    result: { ...(await run(choice)), ...(choice.r && { maybeStale: true }) },
+    choice,
+  })).catch((error: unknown) => requireSureMiss(call, error));
+}
+
 async function earlier(call: Invocation, { r }: ReadChoice = {}): Promise<HistoryResult> {
   return call.api.history({ ...keyNamed(call), r: r ?? call.option('r'), timeoutMs: call.option('timeout-ms') });
 }
@@ -282,15 +298,18 @@ function preview(sibling: Sibling): string {
     : line;
 }
 
-async function read(call: Invocation, { r, contexts }: ReadChoice = {}): Promise<ReadResult> {
+/** The read before a write. A mark does not stop the write, which replaces only the versions that were read. */
+async function read(call: Invocation, choice: ReadChoice = {}): Promise<ReadResult> {
+  const result = await fetchKey(call, choice);
+  await warnOfGap(call, 'this value', result);
+  return result;
+}
+
+function fetchKey(call: Invocation, { r, contexts }: ReadChoice): Promise<ReadResult> {
   const query = { ...readQuery(call), ...(r && { r }), ...(contexts && { contexts }) };
-  const result = await call.client
+  return call.client
     .json<ReadResult>({ path: keyPath(call), query, headers: { accept: 'application/json' } })
     .catch((error: unknown) => refusedWithNames(call, error));
-  if (result.away !== undefined) await warnOfAbsent(call, 'this value may be out of date', result.away);
-  else if (result.maybeStale === true)
-    call.warn('this value may be out of date: too few of the devices that store it responded');
-  return result;
 }
 
 async function write(

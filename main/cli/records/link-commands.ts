@@ -2,8 +2,9 @@
 import type { Indexed, KeyName, TitlePage } from '../../contract/index.ts';
 import { keyTexts } from '../connection/titled-rows.ts';
 import type { ExitCode } from '../exit-codes.ts';
-import { pagingOptionsOf, type Invocation, nextPage } from '../invocation.ts';
-import { warnOfIndexGaps } from '../output/absent.ts';
+import type { Invocation } from '../invocation.ts';
+import { requireWhole } from '../output/gaps.ts';
+import { type Paging, printPage, readPages } from '../output/pages.ts';
 import { showName, formatTerminalTable } from '../output/table.ts';
 
 export async function links(call: Invocation): Promise<ExitCode> {
@@ -28,10 +29,7 @@ export async function tags(call: Invocation): Promise<ExitCode> {
   const [tag] = call.words;
   const bucket = call.option('bucket');
   if (tag !== undefined)
-    return showTitles(
-      call,
-      await call.api.tagged({ tag, bucket, prefix: call.option('prefix'), ...pagingOptionsOf(call) }),
-    );
+    return showTitles(call, (paging) => call.api.tagged({ tag, bucket, prefix: call.option('prefix'), ...paging }));
   return show(call, await call.api.tags({ bucket }), (found) =>
     formatTerminalTable(
       ['tag', 'notes'],
@@ -43,24 +41,23 @@ export async function tags(call: Invocation): Promise<ExitCode> {
 export async function titles(call: Invocation): Promise<ExitCode> {
   const bucket = call.either(call.option('bucket'), call.words[0]);
   const prefix = call.either(call.option('prefix'), call.words[1]);
-  return showTitles(call, await call.api.titles({ bucket, prefix, ...pagingOptionsOf(call) }));
+  return showTitles(call, (paging) => call.api.titles({ bucket, prefix, ...paging }));
 }
 
-async function showTitles(call: Invocation, page: TitlePage): Promise<ExitCode> {
+async function showTitles(call: Invocation, read: (paging: Paging) => Promise<TitlePage>): Promise<ExitCode> {
+  const page = await readPages(call, { field: 'keys', read });
   const textOf = await keyTexts(call, page.keys);
-  return show(call, page, ({ keys }) => {
+  return printPage(call, page, ({ keys }) => {
     const rows = keys.map(({ bucket, key, writtenAt }) => [
       showName(bucket),
       showName(textOf({ bucket, key })),
       writtenAt,
     ]);
-    return formatTerminalTable(['bucket', 'key', 'written'], rows) + nextPage(page);
+    return formatTerminalTable(['bucket', 'key', 'written'], rows);
   });
 }
 
-function show<T extends Indexed>(call: Invocation, found: T, format: (found: T) => string): ExitCode {
-  call.print(found, format);
-  if (!found.complete) call.warn('indexing is in progress, so results may be incomplete');
-  warnOfIndexGaps(call, found);
-  return 0;
+async function show<T extends Indexed>(call: Invocation, found: T, format: (found: T) => string): Promise<ExitCode> {
+  await requireWhole(call, 'this list', found);
+  return call.print(found, format);
 }

@@ -1,7 +1,8 @@
 /** The commands that show which files are on this device, and choose which ones it keeps. */
 import type { KeptPlace, LocalCopies } from '../../contract/index.ts';
 import { CliError, type ExitCode } from '../exit-codes.ts';
-import { pagingOptionsOf, type Invocation, nextPage } from '../invocation.ts';
+import type { Invocation } from '../invocation.ts';
+import { printPage, readPages } from '../output/pages.ts';
 import { showName, formatTerminalTable } from '../output/table.ts';
 
 const BLOCKED = {
@@ -38,13 +39,12 @@ export async function local(call: Invocation): Promise<ExitCode> {
     throw new CliError(1, '--bytes-max takes a number of bytes, and applies to all buckets');
   if (limit !== undefined) return showReport(call, await call.api.limitLocalCopies({ bytesMax: Number(limit) }));
   if (bucket === undefined) return showReport(call, await call.api.localCopies({}));
-  const page = await call.api.localFiles({ bucket, prefix, ...pagingOptionsOf(call) });
-  if (page.partial !== undefined) call.warn('offline devices may hold files that are not listed');
+  const page = await readPages(call, {
+    field: 'files',
+    read: (paging) => call.api.localFiles({ bucket, prefix, ...paging }),
+  });
   const rows = page.files.map((file) => [showName(file.key), file.state, file.kept ?? '', file.bytesHere, file.size]);
-  return call.print(
-    page,
-    () => formatTerminalTable(['key', 'state', 'kept', 'bytes here', 'size'], rows) + nextPage(page),
-  );
+  return printPage(call, page, () => formatTerminalTable(['key', 'state', 'kept', 'bytes here', 'size'], rows));
 }
 
 function showReport(call: Invocation, report: LocalCopies): ExitCode {

@@ -3,13 +3,19 @@ import type { DueItem } from '../../contract/index.ts';
 import { byKeyOrTitle, keyTexts } from '../connection/titled-rows.ts';
 import type { ExitCode } from '../exit-codes.ts';
 import type { Invocation } from '../invocation.ts';
-import { warnOfIndexGaps } from '../output/absent.ts';
+import { requireWhole } from '../output/gaps.ts';
+import { PAGE_ROWS_MAX, printsAll } from '../output/pages.ts';
 import { showName, formatTerminalTable } from '../output/table.ts';
 
 export async function due(call: Invocation): Promise<ExitCode> {
-  const query = { for: call.option('for'), days: call.option('days'), limit: call.option('limit') };
-  const list = await call.api.due(query);
-  const { items, total, complete, partial, ...gaps } = list;
+  const limit = printsAll(call) ? PAGE_ROWS_MAX : call.option('limit');
+  const list = await call.api.due({ for: call.option('for'), days: call.option('days'), limit });
+  const { items, total } = list;
+  const isCut = printsAll(call) && total > items.length;
+  const omitted = isCut
+    ? `There are ${total} reminders, and at most ${items.length} are listed; lower --days.`
+    : undefined;
+  await requireWhole(call, 'this list', { ...list, omitted });
   // Scripts may read the rest of a line as the person, so the last columns appear only if they are needed.
   const hasTimes = items.some(({ time }) => time !== undefined);
   const hasTitles = items.some(({ title }) => title !== undefined);
@@ -28,11 +34,7 @@ export async function due(call: Invocation): Promise<ExitCode> {
       rows,
     ),
   );
-  if (total > items.length) call.warn(`${total - items.length} more not shown; increase --limit`);
-  if (!complete) call.warn('indexing is in progress, so results may be incomplete');
-  for (const bucket of partial)
-    call.warn(`some devices that store ${showName(bucket)} didn't respond, so results may be incomplete`);
-  warnOfIndexGaps(call, gaps);
+  if (!isCut && total > items.length) call.warn(`${total - items.length} more not shown; increase --limit`);
   return 0;
 }
 

@@ -1,16 +1,18 @@
 /** The commands that show and empty the Trash, and show what takes the space. */
 import { standardInput } from '../../base/device/standard-input.ts';
-import type { Emptying, SpaceReport, TrashAmount, TrashGaps, TrashRow } from '../../contract/index.ts';
+import type { Emptying, SpaceReport, TrashAmount, TrashRow } from '../../contract/index.ts';
 import { CliError, type ExitCode } from '../exit-codes.ts';
 import type { Invocation } from '../invocation.ts';
 import { saysYes } from '../team/neighbour-commands.ts';
+import { type Marks, requireWhole } from '../output/gaps.ts';
+import { joinMarks } from '../output/pages.ts';
 import { show, showName, formatTerminalTable } from '../output/table.ts';
 
 export async function trash(call: Invocation): Promise<ExitCode> {
   if (call.has('list')) return list(call);
   const contents = await call.api.trashContents(scopeOf(call));
   const { emptying } = await call.api.emptying({});
-  if (contents.partial !== undefined) call.warn('offline devices may hold records that are not counted');
+  await requireWhole(call, 'this count', contents);
   return call.print({ ...contents, emptying }, () => `${amount(contents)}\n${progress(emptying)}`);
 }
 
@@ -18,19 +20,19 @@ async function list(call: Invocation): Promise<ExitCode> {
   const { bucket: named, key } = scopeOf(call);
   const { buckets, ...gaps } = named === undefined ? await call.api.buckets({}) : { buckets: [named] };
   const items: (TrashRow & { readonly bucket: string })[] = [];
-  let isComplete = !hasGaps(gaps);
+  let marks: Marks = gaps;
   for (const bucket of buckets) {
     let after: string | undefined;
     do {
-      const page = await call.api.trashItems({ bucket, key, after });
-      items.push(...page.items.map((row) => ({ bucket, ...row })));
-      isComplete &&= !hasGaps(page);
+      const { items: found, ...page } = await call.api.trashItems({ bucket, key, after });
+      items.push(...found.map((row) => ({ bucket, ...row })));
+      marks = { ...marks, ...page, ...joinMarks(marks, page) };
       after = page.next;
     } while (after !== undefined);
   }
-  if (!isComplete) call.warn('offline devices may hold records that are not listed');
+  await requireWhole(call, 'this list', marks);
   const rows = items.map((one) => [showName(one.bucket), showName(one.key), one.writtenAt, one.version ?? null]);
-  return call.print({ items, ...(!isComplete && { maybeStale: true }) }, () =>
+  return call.print({ items, ...(hasGaps(marks) && { maybeStale: true }) }, () =>
     formatTerminalTable(['BUCKET', 'KEY', 'DELETED', 'VERSION'], rows),
   );
 }
@@ -44,7 +46,7 @@ export async function emptyTrash(call: Invocation): Promise<ExitCode> {
 
 export async function space(call: Invocation): Promise<ExitCode> {
   const report = await call.api.space({});
-  if (report.maybeStale === true) call.warn('offline devices may hold files that are not counted');
+  await requireWhole(call, 'this report', report);
   return call.print(report, spaceTables);
 }
 
@@ -93,7 +95,7 @@ function scopeOf(call: Invocation): Readonly<Record<'bucket' | 'key' | 'version'
   return { bucket, key, version: call.option('version') };
 }
 
-function hasGaps({ partial, maybeStale }: TrashGaps): boolean {
+function hasGaps({ partial, maybeStale }: Marks): boolean {
   return partial !== undefined || maybeStale === true;
 }
 

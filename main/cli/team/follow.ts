@@ -1,35 +1,52 @@
 /** `ringleaf watch`: prints a member's events. */
 import { readFile } from 'node:fs/promises';
 import type { IncomingMessage } from 'node:http';
-import { pipeline } from 'node:stream/promises';
 import { writeDurably } from '../../base/disk/durable.ts';
 import { codeOf, isMissing } from '../../base/disk/local-file.ts';
 import type { ChangePage } from '../../contract/index.ts';
 import { PARTIAL_COMMENT, PARTIAL_HEADER } from '../../shared/partial-watch.ts';
 import { at } from '../connection/member-client.ts';
-import { CliError, type ExitCode } from '../exit-codes.ts';
+import { CliError, type ExitCode, jobError } from '../exit-codes.ts';
 import type { Invocation } from '../invocation.ts';
+import { gapError } from '../output/gaps.ts';
 
-const PARTIAL_WARNING =
-  'this device stores only part of some buckets, so changes may be missing. Watch a bucket whose n is "all"';
+const PARTIAL_CAUSE = 'this device stores only some of these keys, so it misses changes';
+
+export async function watchCommand(call: Invocation): Promise<ExitCode> {
+  const query = { bucket: call.words[0], prefix: call.either(call.option('prefix'), call.words[1]) };
+  const { membership } = await call.api.status({});
+  const marks = { maybeStale: membership?.status === 'removed' };
+  const refusal = await gapError(call.api, marks, { allowPartial: call.has('partial') }, () => '--partial');
+  if (refusal !== undefined) throw jobError(refusal);
+  const cursorFile = call.option('cursor-file');
+  return cursorFile === undefined ? watch(call, query) : follow(call, cursorFile, query);
+}
 
 /** Prints changes as they happen. */
-export async function watch(call: Invocation, query: Readonly<Record<string, unknown>>): Promise<ExitCode> {
+async function watch(call: Invocation, query: Readonly<Record<string, unknown>>): Promise<ExitCode> {
   const response = await call.client.stream({ path: at('watch'), query });
-  if (response.headers[PARTIAL_HEADER] === 'true') call.warn(PARTIAL_WARNING);
-  async function* withoutMark(chunks: AsyncIterable<string>): AsyncGenerator<string, void, undefined> {
-    for await (const blocks of splitEventBlocks(chunks)) {
+  try {
+    if (response.headers[PARTIAL_HEADER] === 'true') requirePartialOption(call);
+    for await (const blocks of splitEventBlocks(response.setEncoding('utf8'))) {
       const events = blocks.filter((block) => block !== `${PARTIAL_COMMENT}\n\n`);
-      if (events.length < blocks.length) call.warn(PARTIAL_WARNING);
-      yield events.join('');
+      await print(events.join(''));
+      if (events.length < blocks.length) requirePartialOption(call);
     }
+  } finally {
+    response.destroy();
   }
-  await pipeline(response.setEncoding('utf8'), withoutMark, process.stdout, { end: false });
   return 5;
 }
 
+/** @throws CliError `PARTIAL_FEED` without `--partial`. */
+function requirePartialOption(call: Invocation): void {
+  if (call.has('partial')) return call.warn(PARTIAL_CAUSE);
+  const message = `${PARTIAL_CAUSE}. Watch a bucket whose n is "all", or use --partial to accept that`;
+  throw jobError({ code: 'PARTIAL_FEED', message });
+}
+
 /** Prints the change feed, and saves the cursor of what it has printed. */
-export async function follow(call: Invocation, file: string, filter: object): Promise<ExitCode> {
+async function follow(call: Invocation, file: string, filter: object): Promise<ExitCode> {
   const query = { ...filter, partial: call.has('partial') };
   const page = (since: string): Promise<ChangePage> =>
     call.client.json<ChangePage>({ path: at('changes'), query: { ...query, since } });

@@ -1,84 +1,14 @@
-/** Commands about the team and whole buckets. */
-import { keyTexts } from '../connection/titled-rows.ts';
-import type { InviteInfo, KeyPage, MemberInfo, Result, Status } from '../../contract/index.ts';
+/** Commands about the team. */
+import type { InviteInfo, MemberInfo, Result, Status } from '../../contract/index.ts';
 import { isStranded } from '../../shared/stranded.ts';
 import { formatAuthor } from '../../base/formats/author.ts';
 import { isOutdated } from '../../shared/outdated-devices.ts';
-import { formatMemberNames, warnOfIndexGaps } from '../output/absent.ts';
-import type { MemberApi } from '../connection/api.ts';
+import { formatMemberNames } from '../output/absent.ts';
 import { checkVersion } from '../connection/member-client.ts';
 import { CliError, type ExitCode } from '../exit-codes.ts';
-import { pagingOptionsOf, type Invocation, nextPage } from '../invocation.ts';
-import { warnOfNoBucket } from '../output/no-bucket.ts';
+import type { Invocation } from '../invocation.ts';
 import { shellWord } from '../../base/formats/shell-word.ts';
 import { show as printable, showName, formatTerminalTable } from '../output/table.ts';
-import { follow, watch } from './follow.ts';
-
-/** The member's default page size. */
-const ROWS = 100;
-const STALE_LIST = 'this list may be out of date: too few of the devices that store these records responded';
-
-export async function ls(call: Invocation): Promise<ExitCode> {
-  const bucket = call.words[0];
-  if (bucket === undefined) {
-    return call.print(await call.api.buckets({}), ({ buckets, titles = {}, partial, maybeStale }) => {
-      if (maybeStale === true) call.warn(STALE_LIST);
-      const titled = new Map(Object.entries(titles));
-      const rows = buckets.map((name) => (titled.size > 0 ? [name, titled.get(name) ?? name] : [name]).map(showName));
-      return formatTerminalTable(titled.size > 0 ? ['bucket', 'title'] : ['bucket'], rows) + missing(partial);
-    });
-  }
-  const prefix = call.either(call.option('prefix'), call.words[1]);
-  const page = await filledPage(call, { bucket, prefix, ...pagingOptionsOf(call), deleted: call.has('deleted') });
-  call.print(page, ({ keys, next, partial, maybeStale }) => {
-    if (maybeStale === true) call.warn(STALE_LIST);
-    const rows = keys.map(({ key, siblings, contentType, size, writtenAt, deleted }) => [
-      showName(key),
-      siblings,
-      deleted ? '(deleted)' : contentType,
-      size,
-      writtenAt,
-    ]);
-    const more = next === undefined ? '' : `more: --after=${shellWord(next)}\n`;
-    return formatTerminalTable(['key', 'siblings', 'type', 'bytes', 'written'], rows) + more + missing(partial);
-  });
-  if (!call.json && page.keys.length === 0) await warnOfNoBucket(call, bucket);
-  return 0;
-}
-
-export async function search(call: Invocation): Promise<ExitCode> {
-  call.word(0, 'a search term');
-  const query = { q: call.words.join(' '), loose: call.has('loose'), bucket: call.option('bucket') };
-  const page = await call.api.search({ ...query, ...pagingOptionsOf(call) });
-  const textOf = await keyTexts(call, page.hits);
-  call.print(page, () => {
-    const rows = page.hits.map(({ bucket, key, where, field, snippet }) => [
-      showName(bucket),
-      showName(textOf({ bucket, key })),
-      printable(field ?? (where === 'text' ? '' : where)),
-      printable(snippet),
-    ]);
-    return formatTerminalTable(['bucket', 'key', 'field', 'line'], rows) + nextPage(page);
-  });
-  if (page.cut === true) call.warn('too many loose matches; try a longer word');
-  else if (!page.complete) call.warn('indexing is in progress, so results may be incomplete');
-  warnOfIndexGaps(call, page);
-  return page.hits.length === 0 ? 2 : 0;
-}
-
-export async function conflicts(call: Invocation): Promise<ExitCode> {
-  const bucket = call.either(call.words[0], call.option('bucket'));
-  return call.print(await call.api.conflicts({ bucket, ...pagingOptionsOf(call) }), (page) => {
-    if (page.maybeStale === true) call.warn(STALE_LIST);
-    const rows = page.conflicts.map((row) => [showName(row.bucket), showName(row.key), row.siblings, row.writtenAt]);
-    return formatTerminalTable(['bucket', 'key', 'siblings', 'written'], rows) + nextPage(page) + missing(page.partial);
-  });
-}
-
-/** Notes that a list is incomplete. */
-function missing(partial: readonly number[] | undefined): string {
-  return partial === undefined ? '' : `${partial.length} partitions could not be reached\n`;
-}
 
 export async function status(call: Invocation): Promise<ExitCode> {
   const now = await call.api.status({});
@@ -366,23 +296,4 @@ export async function resolveMemberId(call: Invocation, wanted: string): Promise
   );
   if (named.length > 1) throw new CliError(1, `${named.length} members are named ${wanted}; use an id instead`);
   return named[0]?.memberId ?? wanted;
-}
-
-export async function watchCommand(call: Invocation): Promise<ExitCode> {
-  const query = { bucket: call.words[0], prefix: call.either(call.option('prefix'), call.words[1]) };
-  const cursorFile = call.option('cursor-file');
-  return cursorFile === undefined ? watch(call, query) : follow(call, cursorFile, query);
-}
-
-/** Without `--json`, fills a page that deleted keys have shortened from the following pages. */
-async function filledPage(call: Invocation, query: Parameters<MemberApi['keys']>[0]): Promise<KeyPage> {
-  let page = await call.api.keys(query);
-  const limit = Number(call.option('limit') ?? ROWS);
-  while (!call.json && page.next !== undefined && page.keys.length < limit) {
-    const { next, keys, partial = [], ...rest } = page;
-    const more = await call.api.keys({ ...query, after: next, limit: limit - keys.length });
-    const missing = [...new Set([...partial, ...(more.partial ?? [])])];
-    page = { ...rest, ...more, keys: [...keys, ...more.keys], ...(missing.length > 0 && { partial: missing }) };
-  }
-  return page;
 }

@@ -2,6 +2,7 @@
 import type { IndexEntry } from '../../../p2p/index.ts';
 import type { FolderSpace, SpaceReport } from '../../contract/index.ts';
 import { OfflineDeviceCollector } from '../../base/engine/away.ts';
+import { excusingSignedOff } from '../../base/engine/signed-off.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { everyKey } from '../../base/engine/every-key.ts';
 import { openKeys } from '../../base/engine/keys.ts';
@@ -51,7 +52,13 @@ export async function teamSpace(
       return { current: footprintOf(siblings), earlier: footprintOf(versions) };
     };
     const walk = { bucket, withDeleted: false, forFiles: true, acceptsStale: true, requiresAllOwners: false };
-    for await (const { found: file } of everyKey(engine, { ...walk, onAway, only, read, readsHistory: true }))
+    for await (const { found: file } of everyKey(excusingSignedOff(engine), {
+      ...walk,
+      onAway,
+      only,
+      read,
+      readsHistory: true,
+    }))
       for (const use of ['current', 'earlier'] as const) found.push({ bucket, use, footprint: file[use] });
     for (const { footprint } of await trashItems(engine, isEmptied, { bucket }, onAway)) {
       found.push({ bucket, use: 'trash', footprint });

@@ -56,7 +56,7 @@ export async function trashItems(
   const items: TrashItem[] = [];
   const only = (entry: IndexEntry): boolean => key === undefined || entry.key === key;
   const walk = { bucket, prefix: key ?? '', withDeleted: true, acceptsStale: true, requiresAllOwners: false };
-  for await (const entries of listIndexPages(engine, { ...walk, forTrash: true, onAway, only }))
+  for await (const entries of listIndexPages(excusingSignedOff(engine), { ...walk, forTrash: true, onAway, only }))
     items.push(
       ...(await readEach(await findTrashCandidates(engine, ports, isEmptied, bucket, entries), (one) =>
         itemsAt(ports, one),

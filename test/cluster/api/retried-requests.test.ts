@@ -30,7 +30,13 @@ async function takerOf(key: string, onAnswer?: () => void) {
   await writeToAll(ada(), `${KEYS}/${key}`, { body: '{"stock":20}' });
   const member = memberAt(ada().dataDir, { buckets: ['stock'], write: true });
   const json = <Body>(request: MemberRequest) => member.client.json<Body>(request).finally(onAnswer);
-  const session = { ...member, client: { ...member.client, json }, buckets: ['stock'], bucketOf: new Map() };
+  const session = {
+    ...member,
+    client: { ...member.client, json },
+    buckets: ['stock'],
+    bucketOf: new Map(),
+    team: member.api,
+  };
   const tools = writingTools(bucketSchema(session));
   const { run } = tools.find(({ name }) => name === 'patch') ?? assert.fail();
   return (input = {}, { signal } = new AbortController()) =>

@@ -1,8 +1,9 @@
 /** Export, import and watch over HTTP. */
 import type { Limit } from '../../../../base/engine/backoff.ts';
 import { exportsReachable } from '../../../../base/engine/access.ts';
-import { markStale } from '../../../../base/engine/away.ts';
 import { ApiError } from '../../../../contract/api-error.ts';
+import { excusingSignedOff } from '../../../../base/engine/signed-off.ts';
+import { markStale, OfflineDeviceCollector, staleTrailers } from '../../../../base/engine/away.ts';
 import type { Dispatch } from '../../dispatch.ts';
 import { drained, type Exchange, sendJson, setSafeHeaders } from '../exchange.ts';
 import { refuseForm } from '../form-body.ts';
@@ -115,14 +116,16 @@ export function transferRoutes(dispatch: Dispatch, watchers: Watchers, inTurn: L
           const isReachable = exportsReachable(dispatch.engine(), reachable);
           if (format === 'zip')
             return sendZip(dispatch, exchange, { bucket: only, reachable: isReachable, titles: titles === true });
-          const lines = exportLines(dispatch.engine(), only, {
+          const late = new OfflineDeviceCollector();
+          const lines = exportLines(excusingSignedOff(dispatch.engine()), only, {
             isReachable,
             kept: dispatch.session().kept,
             onStale: (missed) => {
-              if (!response.headersSent) markStale(response, missed);
+              if (response.headersSent) late.note({ ...missed, isMaybeStale: true });
+              else markStale(response, missed);
             },
           });
-          await sendLines(exchange, lines, isReachable);
+          await sendLines(exchange, lines, isReachable, late);
         }),
     },
     {
@@ -165,10 +168,12 @@ export function transferRoutes(dispatch: Dispatch, watchers: Watchers, inTurn: L
   ];
 }
 
+/** @param late Collects the marks that come too late for the headers. */
 async function sendLines(
   { request, method, response }: Exchange,
   lines: AsyncGenerator<ExportLine, void>,
   isReachable: boolean,
+  late?: OfflineDeviceCollector,
 ): Promise<void> {
   let next = await lines.next();
   let withoutContents = 0;
@@ -181,6 +186,9 @@ async function sendLines(
     if (!response.write(next.value.text)) await drained(response);
     next = await lines.next();
   }
-  if (hasTrailer) response.addTrailers({ [WITHOUT_CONTENTS]: String(withoutContents) });
+  response.addTrailers({
+    ...(hasTrailer && { [WITHOUT_CONTENTS]: String(withoutContents) }),
+    ...staleTrailers(late?.gaps),
+  });
   response.end();
 }

@@ -1,5 +1,5 @@
 /** Responds with a bucket or the whole team as a zip of plain files. */
-import { markStale } from '../../../../base/engine/away.ts';
+import { markStale, staleTrailers } from '../../../../base/engine/away.ts';
 import { outOfScope } from '../../../../base/engine/grant.ts';
 import type { Selection } from '../../../../exchange/exports/index.ts';
 import type { Dispatch } from '../../dispatch.ts';
@@ -25,7 +25,8 @@ export async function sendZip(dispatch: Dispatch, exchange: Exchange, selection:
   try {
     // The keys are listed before the first chunk, so an incomplete list is refused before any header is set.
     const first = await zip.next();
-    if (exported.report.maybeStale === true) markStale(response, exported.report);
+    const isMarked = exported.report.maybeStale === true;
+    if (isMarked) markStale(response, exported.report);
     if (exported.report.storedNames === true) response.setHeader('X-Stored-Names', 'true');
     const hasTrailer = method !== 'HEAD' && request.httpVersion !== '1.0';
     if (hasTrailer) response.setHeader('Trailer', MISSING_TRAILER);
@@ -35,7 +36,12 @@ export async function sendZip(dispatch: Dispatch, exchange: Exchange, selection:
     const { missing, formulaRisks } = exported.report;
     // The `Trailer` header keeps its released value, and does not announce this warning.
     const warning = formulaRisks !== undefined && { 'X-Formula-Risks': String(formulaRisks) };
-    if (hasTrailer) response.addTrailers({ [MISSING_TRAILER]: String(missing), ...warning });
+    if (hasTrailer)
+      response.addTrailers({
+        [MISSING_TRAILER]: String(missing),
+        ...warning,
+        ...(!isMarked && staleTrailers(exported.report)),
+      });
     response.end();
   } catch (error) {
     if (!closed.signal.aborted) throw error;
