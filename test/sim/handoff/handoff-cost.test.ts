@@ -99,7 +99,7 @@ test('TR-17 partitions of 1,000 keys go beside 200 overwrites a second', (t) => 
 });
 
 test('TR-16 an idle team with 10,000 keys and one member off scans no keys', () => {
-  const lab = labOf({ up: [...FOUR, 'eve'] });
+  const lab = labOf({ up: [...FOUR, 'eve'], sloppy: true });
   preload(lab, keysOf(lab, 10_000));
   lab.member('eve').stop();
   lab.fill('notes', 50);

@@ -15,7 +15,11 @@ const REF = keyRef('notes', 'k', PARTITIONS);
 
 /** Sets up a team in which a fallback stored a write for an offline owner, and that owner has since caught up. */
 function afterStandIn(): { readonly lab: Lab; readonly standIn: string; readonly writtenMs: number } {
-  const lab = new Lab({ up: ['ada', 'ben', 'cleo', 'dan', 'eve'], config: { requestTimeoutMaxMs: REQUEST_MAX_MS } });
+  const lab = new Lab({
+    up: ['ada', 'ben', 'cleo', 'dan', 'eve'],
+    sloppy: true,
+    config: { requestTimeoutMaxMs: REQUEST_MAX_MS },
+  });
   const [coordinator = '', , away = ''] = lab.primaries(REF);
   lab.member(away).crash();
   lab.until('the member is seen as offline', () => lab.core(coordinator).team.liveness(away) !== 'alive');

@@ -17,7 +17,7 @@ function withOneAway(bytesMax = BYTES_MAX): {
   readonly keys: readonly KeyRef[];
   readonly away: string;
 } {
-  const lab = new Lab({ up: TEAM, config: { hintBytesMax: bytesMax } });
+  const lab = new Lab({ up: TEAM, sloppy: true, config: { hintBytesMax: bytesMax } });
   const owned = Array.from({ length: 400 }, (_, index) => keyRef(NOTES, `k${index}`, PARTITIONS)).filter((one) =>
     lab.primaries(one).includes('ada'),
   );

@@ -70,7 +70,7 @@ function leaveAcrossRestart(mutate?: Mutate): void {
   assertOutsideRing(lab);
 
   lab.member('ada').crash();
-  assert.equal(lab.put('notes', 'alone', 'text', 'abe', { w: 1 })?.kind, 'written');
+  assert.equal(lab.put('notes', 'alone', 'text', 'abe', { w: 1, sloppy: true })?.kind, 'written');
   // Ada has coordinated the other keys.
   const held = [...lab.keys.values()].filter((ref) => lab.holders(ref).includes('abe')).map(({ key }) => key);
   assert.ok(held.length > 1 && held.includes('alone'));

@@ -102,3 +102,36 @@ test('MB-198 a new store of 0.10, which answers only after gossip, joins', () =>
   core.peerStats.answer = (from, message) => void (core.fencing.isQuarantined || answer(from, message));
   lab.until('ben has joined', () => lab.status('ben') === 'up' && lab.difference() === undefined);
 });
+
+test('QP-137 while a member runs 0.10, a get without settings is marked if it may have missed a sloppy write', () => {
+  const program: Program = { release: '0.10.0', hello: 1 };
+  const lab = teamWith(program, ['ada', 'ben', 'cleo', 'dan']);
+  const key = Array.from({ length: 50 }, (_, index) => `k${index}`).find((one) =>
+    ['ada', 'cleo'].every((name) => lab.primaries(lab.core('ada').team.keyRef('unset', one)).includes(name)),
+  )!;
+  const holders = (): readonly string[] | undefined => {
+    const read = lab.ask('ada', { kind: 'get', bucket: 'unset', key });
+    return read?.kind === 'read' ? read.sloppyHolders?.toSorted() : assert.fail(JSON.stringify(read));
+  };
+  const stopBoth = (): void => {
+    for (const name of ['ben', 'dan']) lab.member(name).stop();
+    restart(lab, 'ada');
+    lab.run(60_000);
+  };
+  lab.put('unset', key, 'value');
+  assert.equal(holders(), undefined);
+  stopBoth();
+  assert.deepEqual(holders(), ['ben', 'dan']);
+
+  const { keepers } = lab.core('ada').team;
+  const setAbsent = keepers.setAbsent.bind(keepers);
+  keepers.setAbsent = () => setAbsent(['ben']);
+  keepers.setAbsent([]);
+  assert.equal(holders(), undefined, 'a long-absent member must not count');
+
+  program.hello = 2;
+  for (const name of ['ben', 'dan']) lab.member(name).start();
+  lab.run(10_000);
+  stopBoth();
+  assert.equal(holders(), undefined);
+});

@@ -98,7 +98,7 @@ test("SC-200 a peer's refusal splits only the sets of owners that it is in", () 
   const adopt = coordinator.adopt.bind(coordinator);
   coordinator.adopt = (put) => (adopted.push(put.request.ref.key), adopt(put));
   const sent = team.record();
-  team.write('ada', puts(keys, { w: 'all' }));
+  team.write('ada', puts(keys, { w: 'all', sloppy: true }));
   assert.deepEqual(keysIn(sent, 'replicate-group'), keys);
   assert.deepEqual(adopted.toSorted(), ofBen);
   assert.deepEqual(keysIn(sent, 'replicate'), ofBen);
@@ -211,7 +211,7 @@ function checkUninformed(team: LargeTeam, keys: readonly string[]): void {
     keys.flatMap((key) => team.holders(team.ref(key))),
     [],
   );
-  team.write('ada', puts(keys));
+  team.write('ada', puts(keys, { sloppy: true }));
 }
 
 test('SC-201 TR-47 an uninformed quorum refuses strict puts that were forwarded together', async (t) => {

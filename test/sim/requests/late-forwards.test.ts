@@ -9,7 +9,7 @@ import { Lab, PARTITIONS } from '../world/lab.ts';
 for (const resolution of ['lww', 'siblings'] as const) {
   // @tier ci, portable
   test(`LW-3 a waking device does not revive a deleted write: ${resolution}`, () => {
-    const lab = new Lab({ up: ['ada', 'ben', 'cleo', 'dan'], buckets: { notes: 2 } });
+    const lab = new Lab({ up: ['ada', 'ben', 'cleo', 'dan'], buckets: { notes: 2 }, sloppy: true });
     lab.ask('ada', { kind: 'set-bucket', bucket: 'notes', settings: { resolution } });
     const { key } =
       Array.from({ length: 200 }, (_, index) => keyRef('notes', `k${index}`, PARTITIONS)).find(
@@ -37,7 +37,7 @@ for (const resolution of ['lww', 'siblings'] as const) {
 }
 
 test('CV-11 a waking device does not apply an abandoned write', () => {
-  const lab = new Lab({ up: ['ada', 'ben', 'cleo', 'dan'], buckets: { notes: 2 } });
+  const lab = new Lab({ up: ['ada', 'ben', 'cleo', 'dan'], buckets: { notes: 2 }, sloppy: true });
   const { key } =
     Array.from({ length: 200 }, (_, index) => keyRef('notes', `k${index}`, PARTITIONS)).find(
       (one) => !lab.primaries(one).includes('dan'),

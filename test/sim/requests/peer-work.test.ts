@@ -10,7 +10,7 @@ const TEAM = ['ada', 'ben', 'cleo', 'dan', 'eve'];
 
 /** Overloads one member: its disk hangs, and ada's requests use up her quota there. */
 function withFullPeer(): { readonly lab: Lab; readonly ref: KeyRef; readonly full: string } {
-  const lab = new Lab({ up: TEAM, config: { peerRequestsMax: 2 } });
+  const lab = new Lab({ up: TEAM, sloppy: true, config: { peerRequestsMax: 2 } });
   const ref = Array.from({ length: 50 }, (_, index) => keyRef(NOTES, `k${index}`, PARTITIONS)).find((one) =>
     lab.primaries(one).includes('ada'),
   );

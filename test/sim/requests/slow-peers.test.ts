@@ -21,7 +21,7 @@ function keyOfAda(lab: Lab): { readonly ref: KeyRef; readonly silent: string; re
 for (const kind of ['get', 'put'] as const) {
   // @tier ci, portable
   test(`QP-12 a ${kind} moves on past a silent fallback`, () => {
-    const lab = new Lab({ up: TEAM });
+    const lab = new Lab({ up: TEAM, sloppy: true });
     const { ref, silent, standIns } = keyOfAda(lab);
     lab.put(NOTES, ref.key, 'x');
     lab.run(1_000);
@@ -44,7 +44,7 @@ for (const kind of ['get', 'put'] as const) {
 }
 
 test('QP-3 two empty fallbacks for one primary count as one reply', () => {
-  const lab = new Lab({ up: TEAM });
+  const lab = new Lab({ up: TEAM, sloppy: true });
   const ref = Array.from({ length: 50 }, (_, index) => keyRef(NOTES, `k${index}`, PARTITIONS)).find(
     (one) => lab.core('ada').team.placement.preferenceList(one.partition, 3).fallbacks[1] === 'ada',
   );

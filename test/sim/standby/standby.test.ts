@@ -305,7 +305,7 @@ test('SB-3 a standby copies deletions, and repairs a damaged owner', () => {
 
 // @tier ci, portable
 test('SB-3 a standby fetches the history of the keys that it stored as a fallback', () => {
-  const office = new Office();
+  const office = new Office({ sloppy: true });
   office.kill('eve');
   office.fill('notes', office.keys.size);
   office.pass(8);

@@ -38,6 +38,8 @@ export interface LabOptions {
   /** The established members. */
   readonly up: readonly string[];
   readonly buckets?: Readonly<Record<string, BucketSettings['n']>>;
+  /** Whether these buckets have sloppy quorums. */
+  readonly sloppy?: boolean;
   /** Start with empty stores, as a founder does, without the ledger row that marks all partitions as fetched. */
   readonly isFounding?: boolean;
   readonly config?: Partial<NodeConfig>;
@@ -49,7 +51,7 @@ export interface LabOptions {
   readonly tampers?: Readonly<Record<string, Tamper>>;
 }
 
-type PutOptions = Pick<Extract<Command, { readonly kind: 'put' }>, 'w' | 'context' | 'writeId'>;
+type PutOptions = Pick<Extract<Command, { readonly kind: 'put' }>, 'w' | 'sloppy' | 'context' | 'writeId'>;
 
 export class Lab {
   readonly partitions: number;
@@ -67,6 +69,7 @@ export class Lab {
   readonly #team: Team;
   readonly #founding: readonly MemberRecord[];
   readonly #buckets: Readonly<Record<string, BucketSettings['n']>>;
+  readonly #sloppy: boolean;
   readonly #config: Partial<NodeConfig>;
   readonly #rowMs: number;
   readonly #isFounding: boolean;
@@ -77,6 +80,7 @@ export class Lab {
     seed = 1,
     up,
     buckets = { notes: 3 },
+    sloppy = false,
     isFounding = false,
     config = {},
     partitions = PARTITIONS,
@@ -93,6 +97,7 @@ export class Lab {
     this.#random = new SeededRandom(seed, 'lab');
     this.#trace = new Trace(this.queue, process.env['TRACE'] === '1' ? 'printed' : 'off');
     this.#buckets = buckets;
+    this.#sloppy = sloppy;
     this.#team = foundTeam({ name: 'lab', partitions, founder: 'ada', nonce: new Uint8Array(16) });
     this.network = new Network(this.queue, this.#random.fork('network'), NETWORK, {
       isReachable: (name) => this.members.get(name)?.isRunning ?? false,
@@ -287,7 +292,12 @@ export class Lab {
     const classes = new Map(Object.entries(this.#buckets).map(([bucket, n]) => [bucket, classOf(n)]));
     const settings = Object.entries(this.#buckets).map(([bucket, n]) => ({
       name: `${BUCKET_ROW}${bucket}`,
-      bytes: encodeBucketRecord({ bucket, version: 1, by: 'ada', settings: { ...DEFAULT_SETTINGS, n } }),
+      bytes: encodeBucketRecord({
+        bucket,
+        version: 1,
+        by: 'ada',
+        settings: { ...DEFAULT_SETTINGS, n, sloppy: this.#sloppy },
+      }),
     }));
     return [
       ...settings,

@@ -86,7 +86,7 @@ const REF = keyRef('notes', 'k', PARTITIONS);
 /** Writes a key while one of its primaries is offline, and records the commits of the fallback. */
 function writeToFallback() {
   const team = [...TEAM, 'dan'];
-  const lab = new Lab({ up: team, buckets: { notes: 3 } });
+  const lab = new Lab({ up: team, buckets: { notes: 3 }, sloppy: true });
   const primaries = lab.primaries(REF);
   const offline = primaries.find((name) => name !== 'ada')!;
   const { disk } = lab.member(team.find((name) => !primaries.includes(name))!);

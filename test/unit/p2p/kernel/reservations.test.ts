@@ -86,6 +86,7 @@ test('AC-20 an answered read holds its reservation until the disk responds', () 
         ),
       );
     });
+  assert.deepEqual(replyTo(asking), []);
   const replies = [1, 2].flatMap(() => {
     team.wait(DEFAULT_CONFIG.hedgeAfterMs);
     return replyTo(team.step({ kind: 'wake' }));

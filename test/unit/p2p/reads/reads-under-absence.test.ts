@@ -46,7 +46,7 @@ function ownersOf(sim: Simulator, key: string): readonly string[] {
 
 const reads = (
   keys: readonly string[],
-  more: { readonly r?: 'one'; readonly policy?: 'client-local' } = {},
+  more: { readonly r?: 'one'; readonly sloppy?: true; readonly policy?: 'client-local' } = {},
 ): readonly Command[] => keys.map((key) => ({ kind: 'get', bucket: 'b', key, ...more }));
 const isFound = (outcome: Outcome | undefined): boolean =>
   outcome?.kind === 'read' && outcome.siblings.some(({ value }) => value !== undefined);
@@ -83,12 +83,12 @@ test("QP-100 with two of three owners offline, the third one's value is returned
   for (const awayMs of [0, AWAY_MS]) {
     sim.run(awayMs);
     for (const member of ['cleo', 'dan', 'eve']) {
-      for (const r of [{}, { r: 'one' }] as const) {
-        const outcomes = ask(sim, member, reads(KEYS, r));
+      for (const how of [{ sloppy: true }, { r: 'one' }] as const) {
+        const outcomes = ask(sim, member, reads(KEYS, how));
         assert.deepEqual(
           KEYS.filter((_, index) => !isFound(outcomes[index])),
           [],
-          `${member} must find every key with r=${JSON.stringify(r)} after ${awayMs} ms`,
+          `${member} must find every key with ${JSON.stringify(how)} after ${awayMs} ms`,
         );
       }
     }
@@ -116,9 +116,13 @@ test('QP-101 a read with too few owners is marked stale or refused', () => {
   const outcomes = ask(sim, 'dan', reads(KEYS));
   for (const [index, key] of KEYS.entries()) {
     const outcome = outcomes[index];
-    assert.ok(outcome?.kind === 'read');
-    assert.equal(outcome.isMaybeStale, alive(key) < 2, key);
+    const isAlone = alive(key) < 2 && ownersOf(sim, key).includes('dan');
+    assert.equal(outcome?.kind, isAlone ? 'unreachable' : 'read', key);
+    if (outcome?.kind === 'read') assert.equal(outcome.isMaybeStale, alive(key) < 2, key);
   }
+  // Ada and ben alone could have acknowledged a sloppy write of any key.
+  for (const outcome of ask(sim, 'dan', reads(KEYS, { sloppy: true })))
+    assert.ok(outcome?.kind === 'read' && outcome.isMaybeStale);
   const unwritten = KEYS.map((key) => `no ${key}`);
   for (const [index, outcome] of ask(sim, 'dan', reads(unwritten)).entries()) {
     const key = unwritten[index] ?? '';
