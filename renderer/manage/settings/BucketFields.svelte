@@ -94,8 +94,8 @@
           bind:value={() => (draft.sloppy ? 'sloppy' : 'strict'), (text) => form.change({ sloppy: text === 'sloppy' })}
           data-testid="setting-sloppy"
         >
-          <option value="sloppy">{t('sloppy')}</option>
           <option value="strict">{t('strict')}</option>
+          <option value="sloppy">{t('sloppy')}</option>
         </select>
       {/snippet}
     </SettingRow>

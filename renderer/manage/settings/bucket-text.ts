@@ -34,6 +34,9 @@ export function quorumSizeOf(spec: number | QuorumWord | 'any', copies: number):
 export function explainSettings(settings: BucketSettings, machines: number): SettingsText {
   const { n, r, w, sloppy } = settings;
   const copies = effectiveCopies(n, machines);
+  const hasFallbacks = sloppy && machines > copies;
+  const tolerance = (needed: number, operation: 'save' | 'open'): string =>
+    machines <= 1 ? '' : toleranceText(needed, copies, hasFallbacks, operation);
   const writeQuorum = quorumSizeOf(w, copies);
   const readQuorum = quorumSizeOf(r, copies);
   // A read with R above 1 waits for enough replies to overlap every write quorum.
@@ -43,13 +46,13 @@ export function explainSettings(settings: BucketSettings, machines: number): Set
     w === 'any'
       ? t('savesAnywhere')
       : t(writeQuorum === copies ? 'savesOnAll' : 'savesOnSome', { needed: writeQuorum, copies }) +
-        toleranceText(writeQuorum, copies, sloppy, 'save'),
-    t('openingWaits', { needed: readReplies, copies }) + toleranceText(readQuorum, copies, sloppy, 'open'),
-    freshnessText(settings, writeQuorum + readReplies > copies),
+        tolerance(writeQuorum, 'save'),
+    t('openingWaits', { needed: readReplies, copies }) + tolerance(readQuorum, 'open'),
+    freshnessText(w !== 'any' && writeQuorum + readReplies > copies, hasFallbacks),
     sloppy ? t('sloppyMeaning') : t('strictMeaning'),
   ];
   const editing = [concurrencyText(settings), historyText(settings)];
-  const warnings = warningsOf(settings, copies, writeQuorum, readQuorum);
+  const warnings = warningsOf(settings, copies, writeQuorum);
   return { editing, replication, warnings: settings.search ? warnings : [...warnings, t('searchOffWarning')] };
 }
 
@@ -65,14 +68,14 @@ function copiesText(n: number | 'all', machines: number, copies: number): string
 }
 
 /** A sentence, with a leading space, on how many devices may be offline. Empty if fallbacks make up for them. */
-function toleranceText(needed: number, copies: number, sloppy: boolean, operation: 'save' | 'open'): string {
+function toleranceText(needed: number, copies: number, hasFallbacks: boolean, operation: 'save' | 'open'): string {
   if (copies > needed) return ` ${t('toleratesOffline', { count: copies - needed })}`;
-  return sloppy ? '' : ` ${t(operation === 'save' ? 'savingFails' : 'openingFails', { copies })}`;
+  return hasFallbacks ? '' : ` ${t(operation === 'save' ? 'savingFails' : 'openingFails', { copies })}`;
 }
 
-function freshnessText({ w, sloppy }: BucketSettings, overlaps: boolean): string {
-  if (!overlaps || w === 'any') return t('readsMayBeStale');
-  return sloppy ? t('readsUsuallyFresh') : t('readsFresh');
+function freshnessText(overlaps: boolean, hasFallbacks: boolean): string {
+  if (!overlaps) return t('readsMayBeStale');
+  return hasFallbacks ? t('readsUsuallyFresh') : t('readsFresh');
 }
 
 function historyText({ historyVersions, historyDays }: BucketSettings): string {
@@ -81,15 +84,16 @@ function historyText({ historyVersions, historyDays }: BucketSettings): string {
 }
 
 function warningsOf(
-  { n, w, sloppy, resolution, historyVersions }: BucketSettings,
+  { n, r, w, sloppy, resolution, historyVersions }: BucketSettings,
   copies: number,
   writeQuorum: number,
-  readQuorum: number,
 ): readonly string[] {
   const warnings: string[] = [];
   if (n === 1) warnings.push(t('singleCopyWarning'));
   else if (w === 'any' || (writeQuorum === 1 && copies > 1)) warnings.push(t('singleWriteWarning'));
-  if (!sloppy && copies > 1 && (writeQuorum === copies || readQuorum === copies)) warnings.push(t('strictWarning'));
+  // A quorum that needs every copy only because the team is small is no risky choice.
+  const needsAll = [r, w].some((spec) => spec === 'all' || (n !== 'all' && quorumSizeOf(spec, n) === n));
+  if (!sloppy && copies > 1 && needsAll) warnings.push(t('strictWarning'));
   if (resolution === 'lww') warnings.push(t('lastWriteWinsWarning'));
   if (resolution === 'lww' && historyVersions === 0) warnings.push(t('noHistoryWarning'));
   return warnings;

@@ -213,7 +213,7 @@ export default {
     searchOffWarning:
       'Ohne Suche braucht das Speichern weniger Rechenzeit, aber dieser Ordner fehlt in der Suche sowie bei Tags, Backlinks, Erinnerungen und Doppelbuchungen.',
     whileOffline: 'Wenn ein Gerät offline ist',
-    sloppy: 'Ersatzgerät verwenden',
+    sloppy: 'Ersatzgerät verwenden (sloppy)',
     strict: 'Kein Ersatzgerät (strikt)',
     concurrentEdits: 'Gleichzeitige Änderungen',
     mergeAutomatically: 'Automatisch zusammenführen',
@@ -250,15 +250,16 @@ export default {
      *[other] Das funktioniert auch, wenn { $count } Geräte offline sind.
     }`,
     savingFails: `{ $copies ->
-      [one] Ist das Gerät offline, schlägt das Speichern fehl.
-     *[other] Ist eines der Geräte offline, schlägt das Speichern fehl.
+      [one] Ist das Gerät offline, synchronisiert die App die Änderung später, und Skripte erhalten einen Fehler.
+     *[other] Ist eines der Geräte offline, synchronisiert die App die Änderung später, und Skripte erhalten einen Fehler.
     }`,
     openingFails: `{ $copies ->
-      [one] Ist das Gerät offline, schlägt das Öffnen fehl.
-     *[other] Ist eines der Geräte offline, schlägt das Öffnen fehl.
+      [one] Ist das Gerät offline, ist das Element nicht verfügbar.
+     *[other] Ist eines der Geräte offline, zeigt die App die erreichbare Version, und Skripte erhalten einen Fehler.
     }`,
     sloppyMeaning: 'Ist ein Gerät offline, speichert ein Ersatzgerät die Änderungen und synchronisiert sie später.',
-    strictMeaning: 'Für das Quorum zählen nur die Geräte, die das Element speichern.',
+    strictMeaning:
+      'Für das Quorum zählen nur die Geräte, die das Element speichern. Die App funktioniert trotzdem offline.',
     lastWriteWinsMeaning: 'Ändern zwei Personen gleichzeitig, bleibt nur die neueste Änderung erhalten.',
     mergeByHandMeaning:
       'Ändern zwei Personen gleichzeitig, bleiben beide Versionen erhalten, bis jemand sie zusammenführt.',
@@ -266,8 +267,9 @@ export default {
       'Ändern zwei Personen gleichzeitig, werden ihre Änderungen zusammengeführt. Nur wenn beide dieselbe Zeile oder dasselbe Feld geändert haben, bleiben beide Versionen erhalten, bis jemand den Konflikt löst.',
     readsMayBeStale: 'Direkt nach dem Speichern wird beim Öffnen eventuell noch die vorige Version angezeigt.',
     readsUsuallyFresh:
-      'Beim Öffnen wird die zuletzt gespeicherte Version angezeigt, außer sie wurde auf Ersatzgeräten gespeichert.',
-    readsFresh: 'Beim Öffnen wird immer die zuletzt gespeicherte Version angezeigt.',
+      'Beim Öffnen wird die zuletzt gespeicherte Version angezeigt, oder ein Hinweis, dass Offline-Geräte eine neuere haben könnten.',
+    readsFresh:
+      'Beim Öffnen wird die zuletzt gespeicherte Version angezeigt. Offline-Änderungen erscheinen nach der Synchronisierung.',
     noHistory: 'Der Versionsverlauf ist deaktiviert.',
     historyMeaning: `{ $versions ->
       [one] Die vorige Version lässt
@@ -279,7 +281,7 @@ export default {
     singleCopyWarning: 'Bei nur einer Kopie geht mit dem Gerät auch das Element verloren.',
     singleWriteWarning:
       'Eine Änderung liegt vielleicht kurz auf nur einem Gerät. Fällt es vor der Synchronisierung aus, ist sie verloren.',
-    strictWarning: 'Ist ein Gerät offline, können die anderen Elemente eventuell nicht öffnen oder speichern.',
+    strictWarning: 'Ist ein Gerät offline, können Skripte Elemente eventuell nicht lesen oder schreiben.',
     lastWriteWinsWarning:
       'Die frühere von zwei gleichzeitigen Änderungen wird ohne Nachfrage verworfen. Welche früher ist, entscheiden die Uhren der Geräte.',
     noHistoryWarning: 'Ohne Versionsverlauf lassen sich verworfene Änderungen nicht wiederherstellen.',

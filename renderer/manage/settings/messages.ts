@@ -202,7 +202,7 @@ export const t = translator('settings', {
   searchOffWarning:
     'With search off, saving uses less processor time, but this folder is left out of search, tags, backlinks, reminders and double bookings.',
   whileOffline: 'When a device is offline',
-  sloppy: 'Use a fallback device',
+  sloppy: 'Use a fallback device (sloppy)',
   strict: 'No fallback (strict)',
   concurrentEdits: 'Simultaneous edits',
   mergeAutomatically: 'Merge automatically',
@@ -238,22 +238,23 @@ export const t = translator('settings', {
    *[other] This still works with { $count } devices offline.
   }`,
   savingFails: `{ $copies ->
-    [one] Saving fails if that device is offline.
-   *[other] Saving fails if any of those devices is offline.
+    [one] If that device is offline, the app syncs the change later, and scripts get an error.
+   *[other] If one of them is offline, the app syncs the change later, and scripts get an error.
   }`,
   openingFails: `{ $copies ->
-    [one] Opening fails if that device is offline.
-   *[other] Opening fails if any device with a copy is offline.
+    [one] If that device is offline, the item is unavailable.
+   *[other] If a device with a copy is offline, the app shows what it can reach, and scripts get an error.
   }`,
   sloppyMeaning: 'When a device is offline, a fallback device stores its changes and syncs them later.',
-  strictMeaning: 'Only the devices that store an item count towards its quorum.',
+  strictMeaning: 'Only the devices that store an item count towards its quorum. The app still works offline.',
   lastWriteWinsMeaning: 'When two people edit at the same time, only the latest edit is kept.',
   mergeByHandMeaning: 'When two people edit at the same time, both versions are kept until someone merges them.',
   mergeAutomaticallyMeaning:
     'When two people edit at the same time, their edits are merged. If they change the same line or field, both versions are kept until someone resolves the conflict.',
   readsMayBeStale: 'Opening an item right after a save may show the previous version.',
-  readsUsuallyFresh: 'Opening an item shows the latest saved version, unless it was saved to fallback devices.',
-  readsFresh: 'Opening an item always shows the latest saved version.',
+  readsUsuallyFresh:
+    'Opening an item shows the latest saved version, or warns that offline devices may have a newer one.',
+  readsFresh: 'Opening an item shows the latest saved version. Offline edits appear once they have synced.',
   noHistory: 'Version history is off.',
   historyMeaning: `{ $versions ->
     [one] The previous version
@@ -265,7 +266,7 @@ export const t = translator('settings', {
   singleCopyWarning: 'With only one copy, an item is lost if its device is lost.',
   singleWriteWarning:
     'A change may briefly exist on only one device. If that device fails before it syncs, the change is lost.',
-  strictWarning: 'If one device is offline, the others may be unable to open or save items.',
+  strictWarning: 'If one device is offline, scripts may be unable to read or write items.',
   lastWriteWinsWarning:
     'When two edits conflict, the earlier one is discarded without warning. Device clocks determine which is earlier.',
   noHistoryWarning: 'Without version history, discarded edits can’t be restored.',

@@ -16,7 +16,7 @@ const DEFAULTS: BucketSettings = {
   n: 3,
   r: 'quorum',
   w: 'quorum',
-  sloppy: true,
+  sloppy: false,
   resolution: 'siblings',
   historyVersions: 10,
   historyDays: 30,
@@ -48,19 +48,21 @@ test('the defaults are explained and cause no warning', () => {
     'saved once 2 of 3 devices have written it',
     'still works with 1 device offline',
     'Opening an item reads 2 of 3 copies',
-    'latest saved version, unless it was saved to fallback devices',
+    'latest saved version. Offline edits appear once they have synced',
     'both versions are kept',
     'previous 10 versions',
     'for 30 days',
   ]) {
     assert.ok(words.includes(part), `expected ${part} in:\n${words}`);
   }
-  assert.equal(warned({}), '');
+  for (const machines of [1, 2, 5]) assert.equal(warned({}, machines) + warned({ n: 'all', w: 2 }, machines), '');
 });
 
 test('the explanation accounts for a team smaller than N', () => {
   assert.match(said({}, 2), /should be stored on 3 devices\. The team only has 2, so items are stored on all of them/);
   assert.match(said({ w: 'all' }, 2), /all 2 devices/);
+  assert.match(said({ sloppy: true }, 2), /the app syncs the change later, and scripts get an error/);
+  assert.doesNotMatch(said({}, 1), /get an error/);
   assert.match(said({}, 1), /The team only has 1, so items are stored on that device/);
   assert.match(said({ n: 'all' }, 4), /stored on every device \(currently 4\)/);
 });
@@ -69,7 +71,7 @@ test('risky settings cause warnings', () => {
   assert.match(warned({ n: 1 }), /lost if its device is lost/);
   assert.match(warned({ w: 'any' }), /on only one device/);
   assert.match(warned({ w: 1 }), /on only one device/);
-  assert.match(warned({ w: 'all', sloppy: false }), /one device is offline, the others may be unable/);
+  assert.match(warned({ w: 'all', sloppy: false }), /one device is offline, scripts may be unable/);
   assert.equal(warned({ w: 'all', sloppy: true }), '');
   assert.match(warned({ resolution: 'lww' }), /discarded without warning/);
   assert.match(warned({ resolution: 'lww', historyVersions: 0 }), /can’t be restored/);
@@ -79,7 +81,7 @@ test('r and w decide whether readers see the last save', () => {
   assert.match(said({ r: 'one', w: 'quorum' }), /may show the previous version/);
   assert.match(said({ r: 'one', w: 'one' }), /may show the previous version/);
   assert.match(said({ r: 'all', w: 'any' }), /may show the previous version/);
-  assert.match(said({ sloppy: false }), /always shows the latest saved version\.\n/);
+  assert.match(said({ sloppy: true }), /or warns that offline devices may have a newer one/);
   assert.match(
     said({ n: 'all', w: 2 }, 7),
     /Opening an item reads 6 of 7 copies\..*\n.*shows the latest saved version/,
@@ -157,13 +159,13 @@ test('a failed save keeps the change and can be repeated', async () => {
   assert.deepEqual([form.draft, form.error], [null, 'not now']);
   world.error = null;
   await form.refresh();
-  form.change({ sloppy: false });
+  form.change({ sloppy: true });
   world.error = new Error('disk full');
   await form.save();
-  assert.deepEqual([form.error, form.changes, form.saving], ['disk full', { sloppy: false }, false]);
+  assert.deepEqual([form.error, form.changes, form.saving], ['disk full', { sloppy: true }, false]);
   world.error = null;
   await form.refresh();
-  assert.deepEqual([form.error, form.changes], [null, { sloppy: false }]);
+  assert.deepEqual([form.error, form.changes], [null, { sloppy: true }]);
 });
 
 test('invalid settings are not sent', async () => {
