@@ -77,8 +77,8 @@ export class SampleTeam {
   async #writeSamples(): Promise<void> {
     await writeWorkshop(this.members);
     await this.#writeNotes();
-    // With fewer copies than members, a write can go to a fallback.
-    await this.members[0].json('PUT', '/v1/buckets/pairs', { n: 2 });
+    // With fewer copies than members, a sloppy write can go to a fallback.
+    await this.members[0].json('PUT', '/v1/buckets/pairs', { n: 2, sloppy: true });
     for (const [author, record, comment] of COMMENTS)
       await this.members[author].json('POST', `${pathOf(record)}/comments`, comment);
     await this.#writeConflicts();
