@@ -19,11 +19,12 @@ export async function main(args: readonly string[]): Promise<number> {
       mix: { type: 'string' },
       only: { type: 'string' },
       partitioned: { type: 'boolean', default: false },
+      evening: { type: 'boolean', default: false },
       trace: { type: 'boolean', default: false },
       shrink: { type: 'boolean', default: false },
     },
   });
-  const { trace, shrink, steps, mix, partitioned } = values;
+  const { trace, shrink, steps, mix, partitioned, evening } = values;
   const range = Array.from({ length: Number(values.count) }, (_, at) => Number(values.first) + at);
   const seeds = values.seed?.split(',').map(Number) ?? range;
   const workers = Number(values.workers);
@@ -38,7 +39,7 @@ export async function main(args: readonly string[]): Promise<number> {
   const lists = steps?.map((text) => ({ steps: parseSteps(text) })) ?? [{}];
   const only = values.only?.split(',');
   const plans = seeds.flatMap((seed) =>
-    lists.map((list) => ({ seed, trace, shrink, only, mix, partitioned, ...list })),
+    lists.map((list) => ({ seed, trace, shrink, only, mix, partitioned, evening, ...list })),
   );
   const failed: Run[] = [];
   const exemptions: ExemptionCount[] = [];

@@ -8,7 +8,7 @@ import { type Person, skip } from './person.ts';
 import { apiOf, placeOf, type View } from './view.ts';
 import type { World } from './world.ts';
 
-/** The user of each device. */
+/** The user of each device. Dora also has those that are off in the evening. */
 const USERS: Readonly<Record<string, string>> = {
   ada: 'Anna',
   ben: 'Bert',
@@ -18,7 +18,7 @@ const USERS: Readonly<Record<string, string>> = {
   fay: 'Dora',
 };
 
-export const userOf = ({ name }: Device): string => USERS[name]!;
+export const userOf = ({ name }: Device): string => USERS[name] ?? 'Dora';
 export const anyUser = (choose: Choices): string => choose.among(choose.person.world.devices.map(userOf));
 
 export const PEOPLE_OPERATIONS: Readonly<Record<string, Operation>> = {

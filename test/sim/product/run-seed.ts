@@ -28,6 +28,8 @@ export interface Plan {
   readonly mix?: string | undefined;
   /** Draws steps for a team with more members than copies. A list of steps begins with `limit-copies` instead. */
   readonly partitioned?: boolean;
+  /** Uses twelve devices, eight of which are off during the steps. */
+  readonly evening?: boolean;
   /** The law that is expected to fail. */
   readonly law?: string;
   /** The name of an entry of `DEFECTS`. */
@@ -38,6 +40,7 @@ export interface Plan {
 
 export interface Run {
   readonly seed: number;
+  readonly evening: boolean;
   readonly steps: readonly Step[];
   readonly exemptions: readonly ExemptionCount[];
   readonly failure?: {
@@ -61,21 +64,21 @@ export async function runPlan(plan: Plan): Promise<Run> {
 }
 
 async function runOnce(plan: Plan): Promise<Run> {
-  const { seed, trace = false } = plan;
+  const { seed, evening = false, trace = false } = plan;
   const removeDefect = injectDefect(plan.defect);
   const restoreRandomness = replaceRandomness(new SeededRandom(seed, 'members'));
-  const world = new World(seed, hasOpening(plan, 'limit-copies'));
+  const world = new World(seed, hasOpening(plan, 'limit-copies'), evening);
   const steps: Step[] = [];
   try {
     await world.open();
     await world.team.run(play(world, plan, steps), RUN_MS_MAX);
-    return { seed, steps, exemptions: world.exemptions.counts() };
+    return { seed, evening, steps, exemptions: world.exemptions.counts() };
   } catch (error) {
     if (trace) console.log(error);
     const law = error instanceof Violation ? error.invariant : error instanceof ApiError ? error.code : 'exception';
     const message = error instanceof Violation ? error.message : `${law}: ${String(error)}`;
     const failure = { law, message, suspects: suspectsOf(world.model, steps, message) };
-    return { seed, steps, exemptions: world.exemptions.counts(), failure };
+    return { seed, evening, steps, exemptions: world.exemptions.counts(), failure };
   } finally {
     removeDefect();
     if (trace) await world.team.run(printEnd(world));
@@ -100,9 +103,10 @@ async function play(world: World, plan: Plan, done: Step[]): Promise<void> {
   const consumers = new Consumers();
   for (let number = 1; number <= (steps?.at(-1)?.number ?? STEPS); number += 1) {
     if (number === OLD_STEPS + 1) await beginLwwBucket(world);
+    if (number > OLD_STEPS) await world.beginEvening();
     world.team.writesBirths = number > OLD_STEPS;
     const given = steps?.find((step) => step.number === number);
-    const device = steps ? world.devices.find(({ name }) => name === given?.device) : random.pick(world.devices);
+    const device = steps ? world.devices.find(({ name }) => name === given?.device) : random.pick(world.attended);
     if (device === undefined) continue;
     const canWrite = device.isRunning && !world.readers.has(device);
     const person = new Person(world, device, number, canWrite ? await viewOf(apiOf(device)) : []);

@@ -35,6 +35,6 @@ export async function runPlans(
 }
 
 /** The command that repeats a run. */
-export function replayOf({ seed, steps }: Run): string {
-  return `npm run sim -- product --seed ${seed} --steps '${steps.map(formatStep).join('; ')}'`;
+export function replayOf({ seed, evening, steps }: Run): string {
+  return `npm run sim -- product --seed ${seed}${evening ? ' --evening' : ''} --steps '${steps.map(formatStep).join('; ')}'`;
 }

@@ -11,6 +11,8 @@ import { Model, type Moment } from './model.ts';
 import { apiOf, type View } from './view.ts';
 
 export const NAMES = ['ada', 'ben', 'cleo', 'dan', 'eve'] as const;
+/** In the evening layout, these are off except during a check at rest, and four devices work. */
+const ABSENT = ['gus', 'hana', 'ivo', 'jo', 'kim', 'lea', 'max', 'nia'];
 const PARTITIONS = 8;
 /** Idle members cost most of a run, so they gossip and scan less often than by default. */
 const CONFIG = {
@@ -94,20 +96,22 @@ export class World {
   /** Called before a device stores a change of a key. */
   onWrite: ((device: string) => void) | undefined;
   readonly #seed: number;
+  readonly #absent: readonly string[];
   readonly #seen = new Map<Device, ReadonlySet<number>>();
   #groups: readonly (readonly Device[])[] = [];
   #writes = 0;
   #close: (() => unknown) | undefined;
 
-  constructor(seed: number, isPartitioned: boolean) {
+  constructor(seed: number, isPartitioned: boolean, isEvening = false) {
+    this.#absent = isEvening ? ABSENT : [];
     this.isPartitioned = isPartitioned;
     this.#seed = seed;
   }
 
   async open(): Promise<void> {
     const after = (close: unknown): void => void (this.#close = close as () => unknown);
-    const size = this.isPartitioned ? NAMES.length : [3, 3, 4, 5][this.#seed % 4]!;
-    const names = ['ada', ...NAMES.slice(1, size)] as const;
+    const size = this.#absent.length > 0 ? 4 : this.isPartitioned ? NAMES.length : [3, 3, 4, 5][this.#seed % 4]!;
+    const names = ['ada', ...NAMES.slice(1, size), ...this.#absent] as const;
     const adapt = (parts: Parts, name: string): Parts => this.#adapt(parts, name);
     this.team = (await formTeam({ after }, names, { partitions: PARTITIONS, config: CONFIG, adapt })).team;
     this.devices = [...this.team.devices];
@@ -120,6 +124,18 @@ export class World {
 
   get isWhole(): boolean {
     return this.reachedBy(this.devices[0]!).length === this.devices.length;
+  }
+
+  /** The devices at which people work. */
+  get attended(): readonly Device[] {
+    return this.devices.filter(({ name }) => !this.#absent.includes(name));
+  }
+
+  /** Switches off the devices that are absent in the evening. */
+  async beginEvening(): Promise<void> {
+    const running = this.devices.filter(({ name, isRunning }) => isRunning && this.#absent.includes(name));
+    for (const device of running) await device.stop();
+    if (running.length > 0) await this.settle();
   }
 
   seenBy(device: Device): ReadonlySet<number> {
