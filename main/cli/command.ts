@@ -29,13 +29,6 @@ interface Declaration extends Description {
   readonly optionHelp?: Readonly<Partial<Record<OptionName, string>>>;
   /** The options that only one form of the command takes. Its other forms refuse them. */
   readonly forms?: readonly Form[];
-  /**
-   * Whether the command changes, discloses or grants access to more than one key. It then refuses an option that it
-   * does not have, which may have been meant to limit it.
-   */
-  readonly isBulk?: true | ((call: Invocation) => boolean);
-  /** Options that it does not have and that cannot limit it, although they could limit other commands. */
-  readonly harmless?: readonly OptionName[];
   /** Imports the handler, so that `put` does not load the member or the doctor. */
   readonly load: () => Promise<(call: Invocation) => Promise<ExitCode>>;
 }

@@ -262,7 +262,6 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
       method: 'POST',
       path: '/v1/invites/read',
       summary: 'Decode an invite without using it',
-      isReading: true,
       errors: ['INVITE_INVALID'],
     },
     handle: (host, { invite }) => host.readInvite(invite),

@@ -77,10 +77,6 @@ export interface JsonRoute<Name extends CallName> {
   readonly defaults?: Readonly<Partial<Record<keyof Params<Name>, boolean>>>;
   /** The route reads a JSON body although it has `query`. Those parameters may be in either place. */
   readonly hasBody?: true;
-  /** The route changes many keys without listing them, so it refuses a selection of keys that it would ignore. */
-  readonly isBulk?: true;
-  /** The route uses POST only because it has a body, so it ignores `dryRun`. */
-  readonly isReading?: true;
   /** Responds with 202 instead of 200 if the work is not complete. */
   readonly accepted?: { readonly when: (result: Result<Name>) => boolean; readonly description: string };
   /** Removes the fields that the contract tags `@internal`. Defaults to the whole result. */

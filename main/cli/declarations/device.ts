@@ -19,7 +19,6 @@ export const DEVICE_GROUPS: readonly CommandGroup[] = [
         optionHelp: { forget: 'Stop keeping it on this device' },
         more: 'The local copy stays up to date as the files change.',
         examples: ['ringleaf keep files budget.csv'],
-        isBulk: (call) => call.words.length < 2 || call.has('folder'),
         load: async () => (await import('../records/local-commands.ts')).keep,
       }),
       defineCommand('keep-everything', {
@@ -31,7 +30,6 @@ online. Once it is listed as complete, all files are available while other devic
 
 The setting is saved. "ringleaf start --keep-everything" turns it on at every start.`,
         examples: ['ringleaf keep-everything on'],
-        isBulk: (call) => call.words.length > 0,
         load: async () => (await import('../records/local-commands.ts')).keepEverything,
       }),
       defineCommand('local', {
@@ -39,6 +37,7 @@ The setting is saved. "ringleaf start --keep-everything" turns it on at every st
         does: 'Show which files are stored on this device',
         options: ['bytes-max', 'after', 'limit', 'reachable'],
         examples: ['ringleaf local files'],
+        forms: [{ options: ['after', 'limit'], applies: 'with BUCKET', when: ({ words }) => words.length > 0 }],
         load: async () => (await import('../records/local-commands.ts')).local,
       }),
     ],
@@ -112,7 +111,6 @@ HOST:PORT. Use "" to clear it.`,
         more: `Lets an assistant search, read and query folders. The assistant starts this command and communicates
 over standard input and output. Anything it reads may be sent to its provider.`,
         examples: ['ringleaf mcp --bucket stock --bucket notes'],
-        isBulk: true,
         load: async () => (await import('../mcp/command.ts')).mcp,
       }),
       COMPLETION,

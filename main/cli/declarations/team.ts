@@ -18,8 +18,13 @@ export const TEAM_GROUPS: readonly CommandGroup[] = [
         optionHelp: { list: 'List the invites created on this device' },
         more: 'Each invite is valid for one device. --access requires permissions to be turned on.',
         examples: ['ringleaf invite --expires-in-s 3600', 'ringleaf invite --list'],
-        isBulk: (call) => !call.has('list') && !call.has('withdraw'),
-        harmless: ['name', 'person'],
+        forms: [
+          {
+            options: ['access', 'expires-in-s'],
+            applies: 'to a new invite',
+            when: (call) => !call.has('list') && !call.has('withdraw'),
+          },
+        ],
         load: async () => (await import('../team/team-commands.ts')).inviteCommand,
       }),
       defineCommand('join', {
@@ -36,6 +41,7 @@ export const TEAM_GROUPS: readonly CommandGroup[] = [
         more: `Run "ringleaf admit" on one of the team's devices first. Both screens show six words. If they match,
 confirm on both devices.`,
         examples: ['ringleaf near Workshop'],
+        forms: [{ options: ['person'], applies: 'with TEAM', when: ({ words }) => words.length > 0 }],
         load: async () => (await import('../team/neighbour-commands.ts')).near,
       }),
       defineCommand('admit', {
@@ -44,8 +50,6 @@ confirm on both devices.`,
         more: `Run "ringleaf near" on the new device, then check that both screens show the same words. Exits when
 a device is added, after ten minutes, or on Ctrl-C.`,
         examples: ['ringleaf admit'],
-        isBulk: true,
-        harmless: ['name', 'person'],
         load: async () => (await import('../team/neighbour-commands.ts')).admitCommand,
       }),
       defineCommand('names', {
@@ -70,7 +74,13 @@ a device is added, after ten minutes, or on Ctrl-C.`,
         },
         more: 'Without an action, lists people with the ids of their computers and phones.',
         examples: ['ringleaf people'],
-        isBulk: (call) => call.words.length > 0,
+        forms: [
+          {
+            options: ['force'],
+            applies: 'to "people access" and "people remove"',
+            when: ({ words: [action] }) => action === 'access' || action === 'remove',
+          },
+        ],
         load: async () => (await import('../team/people-command.ts')).people,
       }),
       defineCommand('access', {
@@ -84,7 +94,7 @@ a device is added, after ten minutes, or on Ctrl-C.`,
         },
         more: "Without arguments, lists each member's permissions. Once turned on, permissions can't be turned off.",
         examples: ['ringleaf access on', 'ringleaf access Laptop reader'],
-        isBulk: (call) => call.words.length > 0,
+        forms: [{ options: ['force'], applies: 'with MEMBER and ACCESS', when: ({ words }) => words.length > 1 }],
         load: async () => (await import('../team/access-commands.ts')).accessCommand,
       }),
       defineCommand('kept', {
@@ -93,14 +103,12 @@ a device is added, after ten minutes, or on Ctrl-C.`,
         optionHelp: { file: 'Save the changes to a file' },
         more: 'An editor can add the saved file to the team with "ringleaf import FILE".',
         examples: ['ringleaf kept'],
-        isBulk: (call) => call.has('discard'),
         load: async () => (await import('../team/access-commands.ts')).kept,
       }),
       defineCommand('leave', {
         does: "Transfer this device's data and leave the team",
         options: ['force'],
         examples: ['ringleaf leave'],
-        isBulk: true,
         load: async () => (await import('../team/team-commands.ts')).leave,
       }),
       defineCommand('remove', {
@@ -110,7 +118,6 @@ a device is added, after ten minutes, or on Ctrl-C.`,
         optionHelp: { force: 'Remove the member even if it may have the only copies of some data' },
         more: "Use this for a device that won't return. MEMBER is its id or name.",
         examples: ['ringleaf remove Laptop'],
-        isBulk: true,
         load: async () => (await import('../team/team-commands.ts')).removeCommand,
       }),
     ],
@@ -130,7 +137,6 @@ a device is added, after ten minutes, or on Ctrl-C.`,
         },
         more: 'To run another command in one of these teams, add --team NAME.',
         examples: ["ringleaf teams create 'Only me'", 'ringleaf teams'],
-        isBulk: ({ words: [action] }) => action === 'remove',
         load: async () => (await import('../team/teams-command.ts')).teams,
       }),
       defineCommand('copy-to', {
@@ -141,7 +147,6 @@ a device is added, after ten minutes, or on Ctrl-C.`,
         more: `Both teams must be on this device. Keys keep their names, and nothing is overwritten. Attachments
 are copied, but comments aren't.`,
         examples: ["ringleaf copy-to 'Only me' notes plan.md"],
-        isBulk: (call) => call.has('folder'),
         load: async () => (await import('../team/teams-command.ts')).copyTo,
       }),
       defineCommand('move-to', {
@@ -152,7 +157,6 @@ are copied, but comments aren't.`,
         more: `Works like "ringleaf copy-to", then deletes the copied keys from this team. Comments move too. The
 history stays in this team, whose members can still read the keys in the Trash.`,
         examples: ["ringleaf move-to 'Only me' archive --folder"],
-        isBulk: (call) => call.has('folder'),
         load: async () => (await import('../team/teams-command.ts')).moveTo,
       }),
       defineCommand('copies', {
@@ -160,7 +164,6 @@ history stays in this team, whose members can still read the keys in the Trash.`
         does: 'List, stop or undo copies and moves between teams',
         actions: { 'stop ID': 'Stop a copy or move', 'undo ID': 'Undo a copy or move' },
         examples: ['ringleaf copies'],
-        isBulk: (call) => call.words.length > 0,
         load: async () => (await import('../team/teams-command.ts')).copies,
       }),
     ],
@@ -179,7 +182,13 @@ history stays in this team, whose members can still read the keys in the Trash.`
         more: `Without an action, lists the tokens. A new token is shown only once. It is read-only unless you add
 --write. For a token that can only read /metrics, use --metrics instead of BUCKET.`,
         examples: ['ringleaf tokens create Dashboard stock', 'ringleaf tokens create Prometheus --metrics'],
-        isBulk: (call) => call.words.length > 0,
+        forms: [
+          {
+            options: ['write', 'metrics'],
+            applies: 'to "tokens create"',
+            when: ({ words: [action] }) => action === 'create',
+          },
+        ],
         load: async () => (await import('../team/tokens-command.ts')).tokens,
       }),
       defineCommand('recovery', {
@@ -193,7 +202,6 @@ history stays in this team, whose members can still read the keys in the Trash.`
         more: `The recovery key is twelve words that make a device an admin. Without an action, shows whether the
 team has one.`,
         examples: ['ringleaf recovery new'],
-        isBulk: (call) => call.words.length > 0,
         load: async () => (await import('../team/recovery-command.ts')).recovery,
       }),
       defineCommand('encrypt', {
@@ -207,7 +215,6 @@ team has one.`,
         more: `Without an action, shows whether the data folder is encrypted, and which files aren't covered. With
 --json and empty input, "on" only prints the unlock words. Run it again with the words as input.`,
         examples: ['ringleaf encrypt'],
-        isBulk: (call) => call.words.length > 0,
         load: async () => (await import('../team/encrypt-command.ts')).encrypt,
       }),
       defineCommand('encryption', {
@@ -229,7 +236,6 @@ team has one.`,
         more: `Without an action, shows the current certificate. KEY_FILE defaults to CERT_FILE. Turning HTTPS on
 or off revokes every phone's key.`,
         examples: ['ringleaf phone-tls'],
-        isBulk: (call) => call.words.length > 0,
         load: async () => (await import('../team/phone-tls-command.ts')).phoneTls,
       }),
     ],

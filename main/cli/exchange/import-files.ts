@@ -57,8 +57,6 @@ export async function refuseForeignJson(path: string): Promise<void> {
 export async function importFiles(call: Invocation, path: string, bucket: string): Promise<ExitCode> {
   const { dryRun } = call;
   const codePage = call.option('code-page');
-  for (const option of ['key', 'sheet', 'header-row'] as const)
-    if (call.has(option)) call.warn(`--${option} only applies to spreadsheets, so it was ignored`);
   const { id } = await call.api.startFileImport({
     bucket,
     prefix: call.option('prefix'),
@@ -118,7 +116,6 @@ export function printReport(call: Invocation, report: FileImportReport): ExitCod
 }
 
 export async function undoImportCommand(call: Invocation, id: string): Promise<ExitCode> {
-  if (call.dryRun) throw new CliError(1, "--undo doesn't support --dry-run");
   await call.api.undoFileImport({ id });
   const { details: ended } = await followJobInTerminal<'import'>(call, id);
   warnOfStaleLinks(call, ended);

@@ -16,6 +16,7 @@ import { openInputFile, saveTo } from '../input/files.ts';
 import { exportFolder, USE_TITLES, warnOfFormulaRisks } from './folder-export.ts';
 import { withProgress, warnOfStaleLinks } from '../output/follow-job.ts';
 import { holdsFiles, importFiles, printReport, refuseForeignJson, undoImportCommand } from './import-files.ts';
+import { refuseOptions } from '../input/unsupported-options.ts';
 import type { Invocation } from '../invocation.ts';
 import { at, type MemberRequest, orAdvice } from '../connection/member-client.ts';
 import { warnOfNoBucket } from '../output/no-bucket.ts';
@@ -33,6 +34,34 @@ const BACKUP_NAME = /\.(?:jsonl|ndjson|json)$/i;
 const EMPTY_TABLE_BYTES_MAX = 4_096;
 /** The name of the key field in backup lines. */
 const KEY_NAME = 'key';
+const SHEET_OPTIONS = [
+  'sheet',
+  'header-row',
+  'separator',
+  'total-row',
+  'quoted-rows',
+  'on-conflict',
+  'edited-numbers',
+  'edited-texts',
+  'as-new',
+  'defaults',
+  'respelled',
+  'amounts',
+  'keep-text',
+] as const;
+const UNDO_LACKS = [
+  ...SHEET_OPTIONS,
+  'file',
+  'bucket',
+  'key',
+  'prefix',
+  'type',
+  'titles',
+  'code-page',
+  'dry-run',
+  'bring-back',
+  'salvage',
+] as const;
 
 export async function exportAll(call: Invocation): Promise<ExitCode> {
   const format = call.option('format');
@@ -122,9 +151,7 @@ function warnOfContents(call: Invocation, answer: IncomingMessage): void {
 export async function importAll(call: Invocation): Promise<ExitCode> {
   const undone = call.option('undo');
   if (undone !== undefined) {
-    const part = call.given.find((option) => option === 'key' || option === 'prefix');
-    if (part !== undefined)
-      throw new CliError(1, `--undo reverts a whole import and doesn't support --${part}; nothing was done`);
+    refuseOptions(call, UNDO_LACKS, 'without --undo');
     return undoImportCommand(call, undone);
   }
   const file = call.either(call.option('file'), call.words[0]) ?? call.word(0, 'FILE (or -)');
@@ -132,10 +159,12 @@ export async function importAll(call: Invocation): Promise<ExitCode> {
   if (bucket !== undefined) await warnOfExpiry(call, bucket);
   if (bucket === undefined && isDailyBackup(file)) {
     requireWholeBackup(call);
+    refuseOptions(call, ['type'], 'to spreadsheets and exported backups');
     return showImport(call, call.api.restoreBackup(await restoreParams(call, file)));
   }
+  refuseOptions(call, ['salvage'], 'to daily backups');
   if (file !== '-' && (await holdsFiles(file))) {
-    refuseAsNew(call);
+    refuseOptions(call, [...SHEET_OPTIONS, 'key', 'type'], 'to spreadsheets');
     if (bucket !== undefined) return importFiles(call, file, bucket);
     throw new CliError(1, `importing files needs a bucket: import ${shellWord(file)} --bucket BUCKET`);
   }
@@ -155,20 +184,17 @@ export async function importAll(call: Invocation): Promise<ExitCode> {
   return importBackup(call, await openInputFile(file));
 }
 
-/** @throws CliError (exit 1) for an option that asks for a part of a backup, whose lines name their own keys. */
+/** @throws CliError (exit 1) for an option that a backup does not take. Its lines name their own keys. */
 function requireWholeBackup(call: Invocation): void {
-  refuseAsNew(call);
+  refuseOptions(call, SHEET_OPTIONS, 'to spreadsheets');
+  refuseOptions(call, ['titles'], 'to spreadsheets and files');
+  refuseOptions(call, ['code-page'], 'to archives');
   const hasKey = (call.option('key') ?? KEY_NAME) !== KEY_NAME;
   if (hasKey || call.option('prefix'))
     throw new CliError(
       1,
       `a backup names its own keys, so you can't use --${hasKey ? 'key' : 'prefix'}; nothing was written`,
     );
-}
-
-/** Ignoring `--as-new` would replace the values that it is meant to protect. */
-function refuseAsNew(call: Invocation): void {
-  if (call.has('as-new')) throw new CliError(1, '--as-new is only for spreadsheets; nothing was written');
 }
 
 /** Detects a backup by its leading brace, without consuming the stream. */
@@ -189,19 +215,6 @@ async function importBackup(call: Invocation, body: Readable): Promise<ExitCode>
     body.destroy();
     throw error;
   }
-  for (const option of [
-    'separator',
-    'total-row',
-    'quoted-rows',
-    'on-conflict',
-    'edited-numbers',
-    'edited-texts',
-    'titles',
-  ] as const)
-    if (call.has(option)) call.warn(`--${option} only applies to spreadsheets, so it was ignored`);
-  if (call.has('respelled')) call.warn('--respelled only applies to spreadsheets, so it was ignored');
-  if ((call.option('sheet') ?? call.option('header-row')) !== undefined)
-    call.warn('--sheet and --header-row only apply to spreadsheets, so they were ignored');
   const query = { dryRun: call.dryRun, bringBack: call.has('bring-back'), fallback: call.has('fallback') };
   const headers = { 'content-type': call.option('type') };
   return showImport(call, call.client.json({ method: 'POST', path: at('import'), query, headers, body }));
@@ -280,6 +293,7 @@ async function importSheet(call: Invocation, body: Readable, bucket: string): Pr
     keepText: call.has('keep-text'),
     ...(call.has('bring-back') && { bringBack: true }),
     prefix: call.option('prefix'),
+    codePage: call.option('code-page'),
     fallback: call.has('fallback'),
   };
   const ask: MemberRequest = {

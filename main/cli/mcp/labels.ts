@@ -1,10 +1,9 @@
 /** Has the member resolve the labels, typed values and titles in an assistant's write. */
 import type { FieldChanges, FieldPatch, FieldWarnings, KeyName } from '../../contract/index.ts';
 import { fieldsOfText, resolvedRecord } from '../../shared/fields/resolved-record.ts';
-import { hasCode } from '../../shared/reads.ts';
 import type { Member } from '../invocation.ts';
 
-/** A request has at most 64 KiB, so longer values, such as a row's body, are not sent. */
+/** Longer values, such as a row's body, are no labels or titles, and are not sent. */
 const VALUE_CHARS_MAX = 2_048;
 
 /** A removal keeps its name: removing a stray field from a row that lacks it must not empty the column. */
@@ -17,22 +16,16 @@ export async function resolveChanges(
     field,
     to: (to?.length ?? 0) > VALUE_CHARS_MAX ? null : to,
   }));
-  try {
-    const resolved = await api.resolveFields({ ...name, ...changes, fields });
-    const warnings = [...(resolved.warnings ?? [])];
-    const meant = changes.fields.map((given, at): FieldPatch => {
-      const { field, to } = resolved.fields[at] ?? given;
-      if (given.to !== null) return { field, to: to ?? given.to };
-      const message = `"${given.field}" is no field of this row. To empty the column, unset "${field}".`;
-      if (field !== given.field) warnings.push({ code: 'LABEL', field: given.field, message });
-      return given;
-    });
-    return { ...resolved, fields: meant, ...(warnings.length > 0 && { warnings }) };
-  } catch (error) {
-    if (!hasCode(error, 'VALUE_TOO_LARGE')) throw error;
-    const message = 'There are too many fields to compare with the columns. They are stored as given.';
-    return { ...changes, warnings: [{ code: 'UNKNOWN_COLUMN', field: '', message }] };
-  }
+  const resolved = await api.resolveFields({ ...name, ...changes, fields });
+  const warnings = [...(resolved.warnings ?? [])];
+  const meant = changes.fields.map((given, at): FieldPatch => {
+    const { field, to } = resolved.fields[at] ?? given;
+    if (given.to !== null) return { field, to: to ?? given.to };
+    const message = `"${given.field}" is no field of this row. To empty the column, unset "${field}".`;
+    if (field !== given.field) warnings.push({ code: 'LABEL', field: given.field, message });
+    return given;
+  });
+  return { ...resolved, fields: meant, ...(warnings.length > 0 && { warnings }) };
 }
 
 /**

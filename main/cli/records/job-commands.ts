@@ -2,7 +2,7 @@
 import { text } from 'node:stream/consumers';
 import { standardInput } from '../../base/device/standard-input.ts';
 import type { Job, MoveReport, Params, RecordChange } from '../../contract/index.ts';
-import { startInPieces } from '../../shared/table-change.ts';
+import { CALL_CHARS, startInPieces } from '../../shared/table-change.ts';
 import { CliError, exitCodeOf, type ExitCode } from '../exit-codes.ts';
 import { warnOfExpiry } from './expiry-command.ts';
 import { followJobInTerminal, warnOfStaleLinks } from '../output/follow-job.ts';
@@ -12,8 +12,6 @@ import { show, showName, showState, formatTerminalTable } from '../output/table.
 import { warnOfUnindexed } from '../output/absent.ts';
 
 const DONE: Partial<Record<Job['kind'], string>> = { move: 'moved', deletion: 'deleted', undeletion: 'undeleted' };
-/** A request's body has at most 64 KiB, and one character may take three bytes. */
-const REQUEST_CHARS = 20_000;
 
 export async function mv(call: Invocation): Promise<ExitCode> {
   const from = keyNamed(call);
@@ -41,7 +39,7 @@ export async function change(call: Invocation): Promise<ExitCode> {
     for (const { message } of started.warnings ?? []) warnings.add(message);
     return started;
   };
-  const job = await startInPieces({ startTableChange }, { bucket, records }, REQUEST_CHARS);
+  const job = await startInPieces({ startTableChange }, { bucket, records }, CALL_CHARS);
   for (const message of warnings) call.warn(show(message));
   return awaitJob(call, job);
 }

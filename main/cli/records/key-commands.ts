@@ -33,8 +33,6 @@ import { type ReadChoice, readForWrite } from '../../shared/reads.ts';
 import { show, showName, formatTerminalTable, summaryTable, textOfLines } from '../output/table.ts';
 
 const PREVIEW_CHARS = 40;
-/** Options that apply only to a single key. */
-const OF_ONE_KEY: readonly string[] = ['context', 'r', 'w', 'fallback', 'sloppy', 'timeout-ms', 'write-id'];
 const HALF_RESTORED =
   'the member stopped during the restore. If it had started writing, it resumes at the next start. Check with "ringleaf jobs --all"';
 /** The longest UTF-8 sequence. */
@@ -105,7 +103,7 @@ function assignments(call: Invocation, option: 'set' | 'add'): readonly { field:
 }
 
 export async function movements(call: Invocation): Promise<ExitCode> {
-  const result = await call.api.movements(keyNamed(call));
+  const result = await call.api.movements({ ...keyNamed(call), limit: call.option('limit') });
   const rows = result.movements.map(({ at, field, amount, byName, byPerson }) => [
     at,
     field,
@@ -197,7 +195,6 @@ export async function restoreCommand(call: Invocation): Promise<ExitCode> {
   const dot = call.word(2, 'DOT (a version from "ringleaf history")');
   if (call.dryRun)
     throw new CliError(1, '--dry-run requires --at; nothing was done. To preview a version, run "ringleaf history"');
-  if (call.option('prefix') !== undefined) call.warn('--prefix requires --at, so it was ignored');
   const { versions, context: known, partial } = await beforeWrite(call, earlier);
   const version = versions.find((candidate) => candidate.dot === dot);
   const silent = partial?.silent.length ?? 0;
@@ -224,8 +221,6 @@ async function restoreBucket(call: Invocation, time: string): Promise<ExitCode> 
       1,
       `--at restores a whole bucket. For one key, see "ringleaf history ${shellWord(bucket)} ${shellWord(call.words[1] ?? '')}"; for keys with a common prefix, use --prefix`,
     );
-  for (const option of call.given.filter((name) => OF_ONE_KEY.includes(name)))
-    call.warn(`--${option} doesn't apply with --at, so it was ignored`);
   const query = { at: time, prefix: call.option('prefix'), dryRun: call.dryRun };
   const request = withProgress(call, 'restore', call.api.restoreBucket({ bucket, ...query }));
   const report = await orAdvice(request, call.dryRun, HALF_RESTORED);

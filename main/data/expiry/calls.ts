@@ -47,7 +47,6 @@ export const EXPIRY_CALLS = defineCalls<ExpiryHost>()({
       summary: 'Let the keys of a bucket expire',
       query: { dryRun: 'boolean' },
       hasBody: true,
-      isBulk: true,
       errors: ['NEEDS_UPDATE'],
     },
     async handle({ session: { expiry } }, { bucket: name, dryRun = false, ...given }) {
@@ -80,7 +79,6 @@ export const EXPIRY_CALLS = defineCalls<ExpiryHost>()({
       path: `${PATH}/run`,
       summary: 'Delete the keys that have expired',
       query: { dryRun: 'boolean', trustWriteTimes: 'boolean' },
-      isBulk: true,
       errors: ['NOT_FOUND'],
     },
     async handle({ session: { expiry } }, { bucket: name, dryRun = false, trustWriteTimes = false }) {

@@ -177,7 +177,6 @@ export const HISTORY_CALLS = defineCalls<WriteHost & LinksHost & RestoresHost>()
       method: 'POST',
       path: '/v1/buckets/:bucket/restore',
       summary: 'Restore a bucket to an earlier time',
-      isBulk: true,
       query: { at: 'text', prefix: 'text', dryRun: 'boolean' },
     },
     handle: (host, { dryRun = false, ...request }) => host.session.restores.restore(requestOf(host, request), dryRun),

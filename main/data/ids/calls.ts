@@ -17,7 +17,7 @@ export const ID_CALLS = defineCalls<EngineHost>()({
   resolveIds: {
     needs: 'reader',
     params: v.strictObject({ ids: list(id, KEYS_LIMIT_MAX) }),
-    http: { method: 'POST', path: '/v1/ids', summary: 'Find the keys of permanent ids', isReading: true },
+    http: { method: 'POST', path: '/v1/ids', summary: 'Find the keys of permanent ids' },
     phone: true,
     handle: (host, { ids }) => resolveTargets(engineOf(host), ids),
   },

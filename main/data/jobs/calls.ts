@@ -91,7 +91,6 @@ export const JOB_CALLS = defineCalls<JobsHost>()({
       method: 'POST',
       path: '/v1/jobs/:id/undo',
       summary: 'Revert a job',
-      isBulk: true,
       errors: ['NOT_FOUND', 'KEY_EXISTS', 'CHANGED_MEANWHILE'],
       query: {},
       body: withoutPhrases,

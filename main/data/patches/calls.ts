@@ -86,7 +86,6 @@ export const PATCH_CALLS = defineCalls<PatchHost>()({
       method: 'POST',
       path: '/v1/buckets/:bucket/row-titles',
       summary: 'Find the rows with a title, or the titles of rows',
-      isReading: true,
     },
     scoped: true,
     async handle(host, { bucket, title, keys = [] }, _phone, _grant, signal) {

@@ -77,7 +77,6 @@ export const TRASH_CALLS = defineCalls<TrashHost>()({
       method: 'DELETE',
       path: '/v1/trash',
       summary: 'Empty the Trash for good',
-      isBulk: true,
       errors: ['NOT_FOUND', 'CHANGED_MEANWHILE'],
       query: { bucket: 'text', key: 'text', version: 'text', ifUnchanged: 'text' },
     },

@@ -26,7 +26,6 @@ export const DUPLICATE_CALLS = defineCalls<DuplicatesHost>()({
       path: '/v1/buckets/:bucket/duplicate',
       summary: 'Start copying a table or folder to a new one',
       query: { title: 'text' },
-      isBulk: true,
       errors: ['NOT_FOUND', 'KEY_EXISTS'],
       body: withoutPhrases,
     },

@@ -81,7 +81,6 @@ export const IMPORT_CALLS = defineCalls<ImportsHost>()({
       method: 'POST',
       path: '/v1/imports',
       summary: 'Start importing files or folders of this device',
-      isBulk: true,
       body: withoutPhrases,
     },
     async handle(host, { dryRun, ...params }) {
@@ -118,7 +117,7 @@ export const IMPORT_CALLS = defineCalls<ImportsHost>()({
   runFileImport: {
     needs: 'editor',
     params: jobParams,
-    http: { ...action('run', 'Write a previewed import, or continue a stopped one'), isBulk: true },
+    http: action('run', 'Write a previewed import, or continue a stopped one'),
     handle: (host, { id }) => start(host, id, (job) => job.run()),
   },
   awaitFileImport: {
@@ -161,7 +160,7 @@ export const IMPORT_CALLS = defineCalls<ImportsHost>()({
   undoFileImport: {
     needs: 'editor',
     params: jobParams,
-    http: { ...action('undo', 'Start undoing an import'), isBulk: true },
+    http: action('undo', 'Start undoing an import'),
     async handle(host, { id }) {
       const undone = host.session.imports.get(id);
       await undone.undo();

@@ -30,7 +30,6 @@ export const MIRROR_CALLS = defineCalls<MirrorHost>()({
       method: 'PUT',
       path: '/v1/buckets/:bucket/mirror',
       summary: 'Keep a folder on disk in step with a bucket',
-      isBulk: true,
       body: withoutPhrases,
     },
     handle: async ({ session: { mirrors, expiry } }, { bucket: name, dir, waitMs, dryRun, keepDates }) => ({
@@ -66,7 +65,6 @@ export const MIRROR_CALLS = defineCalls<MirrorHost>()({
       method: 'POST',
       path: '/v1/buckets/:bucket/mirror/release',
       summary: 'Update a mirrored file although it is in use',
-      isBulk: true,
       errors: ['NOT_FOUND', 'CHANGED_MEANWHILE'],
       body: withoutPhrases,
     },
@@ -78,7 +76,6 @@ export const MIRROR_CALLS = defineCalls<MirrorHost>()({
       method: 'POST',
       path: '/v1/buckets/:bucket/mirror/answer',
       summary: 'Answer the question of a paused mirror',
-      isBulk: true,
       errors: ['NOT_FOUND', 'CHANGED_MEANWHILE'],
       body: withoutPhrases,
     },

@@ -160,7 +160,6 @@ export const TEAM_COPY_CALLS = defineCalls<TeamsHost>()({
       method: 'POST',
       path: '/v1/team-copies',
       summary: 'Start copying or moving keys to another team of this device',
-      isBulk: true,
       errors: ['NOT_FOUND', 'FORBIDDEN', 'TEAM_UNAVAILABLE'],
       body: withoutPhrases,
     },
@@ -187,7 +186,7 @@ export const TEAM_COPY_CALLS = defineCalls<TeamsHost>()({
   runTeamCopy: {
     needs: 'reader',
     params: jobParams,
-    http: { ...action('run', 'Write a previewed copy'), isBulk: true },
+    http: action('run', 'Write a previewed copy'),
     handle: async (host, { id }) => (await copiesToSearch(host)).run(id),
   },
   stopTeamCopy: {
@@ -199,7 +198,7 @@ export const TEAM_COPY_CALLS = defineCalls<TeamsHost>()({
   undoTeamCopy: {
     needs: 'reader',
     params: jobParams,
-    http: { ...action('undo', 'Start undoing a copy or a move'), isBulk: true },
+    http: action('undo', 'Start undoing a copy or a move'),
     handle: async (host, { id }) => (await copiesToSearch(host)).undo(id),
   },
 });

@@ -107,7 +107,7 @@ export const ACCESS_CALLS = defineCalls<AccessHost>()({
   discardKept: {
     needs: 'reader',
     params: noParams,
-    http: { method: 'DELETE', path: '/v1/kept', summary: 'Delete the kept changes for good', isBulk: true },
+    http: { method: 'DELETE', path: '/v1/kept', summary: 'Delete the kept changes for good' },
     handle: async (host) => ({ discarded: await host.session.kept.discard() }),
   },
 });

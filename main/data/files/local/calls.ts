@@ -74,7 +74,6 @@ export const LOCAL_CALLS = defineCalls<LocalHost>()({
       method: 'PUT',
       path: '/v1/buckets/:bucket/local',
       summary: 'Choose whether this device keeps a key, a prefix or a bucket',
-      isBulk: true,
     },
     async handle(host, { bucket, key, prefix, isKept }) {
       if (key !== undefined && prefix !== undefined) throw new ApiError('BAD_REQUEST', 'either key or prefix');

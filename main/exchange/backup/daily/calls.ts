@@ -81,7 +81,6 @@ export const DAILY_BACKUP_CALLS = defineCalls<BackupHost>()({
       method: 'POST',
       path: '/v1/backups/restore',
       summary: 'Merge a daily backup into the team’s data',
-      isBulk: true,
       errors: ['NOT_FOUND'],
     },
     handle: ({ session }, { dryRun = false, bringBack = false, fallback = false, ...backup }) =>

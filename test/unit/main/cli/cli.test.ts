@@ -106,13 +106,9 @@ test('a dry run of a command without one does nothing', async () => {
   );
 });
 
-test('a conflicting argument and option cause a warning', async () => {
-  const asked: string[] = [];
+test('a conflicting argument and option are refused', async () => {
   await withMember(
-    ({ url = '' }, response) => {
-      if (url !== '/v1/buckets') asked.push(url);
-      response.end('{"conflicts":[],"keys":[],"buckets":["notes"]}');
-    },
+    ({ url }) => assert.fail(url),
     async (dir) => {
       for (const words of [
         ['export', 'meant', '--bucket', 'other'],
@@ -121,16 +117,9 @@ test('a conflicting argument and option cause a warning', async () => {
         ['ls', 'notes', 'other', '--prefix', 'meant'],
       ] as const) {
         const { code, err } = await run(dir, ...words);
-        assert.deepEqual(
-          [code, err],
-          [0, `ringleaf: "meant" and "other" were both given; "${words[0]}" uses only "meant"\n`],
-        );
+        assert.equal(code, 1);
+        assert.match(err, /^ringleaf: "meant" and "other" conflict, so nothing was done/);
       }
-      assert.deepEqual(
-        asked.map((url) => url.includes('meant') && !url.includes('other')),
-        [true, true, true, true],
-      );
-      assert.equal((await run(dir, 'conflicts', 'notes', '--bucket', 'notes')).err, '');
     },
   );
 });
@@ -708,19 +697,16 @@ test('a command with an extra argument does nothing', async () => {
   assert.deepEqual(asked, ['/v1/buckets/notes/keys?prefix=May']);
 });
 
-test('an inapplicable option causes a warning and is ignored', async () => {
+test('a command accepts the options of quorum and time, and refuses others', async () => {
   await withMember(
     (_, response) => response.end('{"context":"c","siblings":[]}'),
     async (dir) => {
       const plain = await run(dir, 'get', 'b', 'k', '--json');
       assert.deepEqual([plain.code, plain.err], [0, '']);
-      const { err, ...done } = await run(dir, 'get', 'b', 'k', '--json', '--w', '2', '--force');
-      assert.deepEqual(done, { code: plain.code, out: plain.out });
-      assert.deepEqual(err.split('\n'), [
-        'ringleaf: "get" doesn\'t support --w, so it was ignored; did you mean --r?',
-        'ringleaf: "get" doesn\'t support --force, so it was ignored',
-        '',
-      ]);
+      assert.deepEqual(await run(dir, 'get', 'b', 'k', '--json', '--w', '2'), plain);
+      const { code, out, err } = await run(dir, 'get', 'b', 'k', '--json', '--force');
+      assert.deepEqual([code, out], [1, '']);
+      assert.match(err, /^ringleaf: "get" doesn't support --force, so nothing was done. Remove it\n/);
       assert.match(
         (await run(dir, 'put', 'b', 'k', 'v', '--timeout', '3')).err,
         /'--timeout'; did you mean --timeout-ms\? If it is a value/,

@@ -162,15 +162,13 @@ test('an import reports how many names look reformatted, and the command to matc
 });
 
 // @tier ci
-test('an option for the other file format causes a warning', async () => {
+test('an option for another file format is refused', async () => {
   const { answer } = importer();
   await withMember(answer, async (dir) => {
     await writeFile(join(dir, 'notes.jsonl'), line('notes', 'plan'));
     const backup = await run(dir, 'import', join(dir, 'notes.jsonl'), '--respelled');
-    assert.deepEqual(
-      [backup.code, backup.err],
-      [0, 'ringleaf: --respelled only applies to spreadsheets, so it was ignored\n'],
-    );
+    assert.equal(backup.code, 1);
+    assert.match(backup.err, /^ringleaf: --respelled only applies to spreadsheets, so nothing was done/);
   });
 });
 

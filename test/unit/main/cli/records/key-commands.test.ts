@@ -102,15 +102,7 @@ test('restore replaces a single value, but only lists several siblings', async (
   }
 });
 
-test('a read-only command warns about --context and ignores it', async () => {
-  const { answer } = keyWith([sibling('a:1', 'A')]);
-  await withMember(answer, async (dir) => {
-    const { code, err } = await run(dir, 'get', 'b', 'k', '--json', '--context', 'seen');
-    assert.deepEqual([code, /"get" doesn't support --context, so it was ignored/.test(err)], [0, true], err);
-  });
-});
-
-test('a command that changes many things refuses a narrowing option that it lacks', async () => {
+test('a command refuses an option that it or its form lacks, before any request', async () => {
   const asked: unknown[] = [];
   await withMember(
     ({ url }, response) => response.end(JSON.stringify(asked.push(url))),
@@ -127,6 +119,8 @@ test('a command that changes many things refuses a narrowing option that it lack
         'import - --bring-back --prefix old/',
         'import --undo 1 --prefix old/',
         'import old.jsonl.age --key a.txt',
+        'restore notes --at 2026-12-20 --context c',
+        'restore notes a.txt z:1 --prefix p',
       ]) {
         const { code, err } = await run(dir, ...line.split(' '));
         assert.deepEqual([code, /nothing was (?:done|written)/.test(err)], [1, true], `${line}: ${err}`);
@@ -137,7 +131,7 @@ test('a command that changes many things refuses a narrowing option that it lack
   assert.deepEqual(asked, []);
 });
 
-test('the Trash commands obey --bucket and --key, and harmless options stay warnings', async () => {
+test('the Trash commands obey --bucket and --key', async () => {
   const asked: string[] = [];
   const answer = { items: 0, bytes: 0, emptied: { items: 0, bytes: 0 }, emptying: null, id: '1', failures: [] };
   await withMember(
@@ -146,24 +140,20 @@ test('the Trash commands obey --bucket and --key, and harmless options stay warn
       response.end(JSON.stringify(answer));
     },
     async (dir) => {
-      for (const [line, request, warning] of [
-        ['empty-trash --bucket scratch --yes', 'DELETE /v1/trash?bucket=scratch', ''],
-        ['empty-trash scratch --key a --yes --w all', 'DELETE /v1/trash?bucket=scratch&key=a', "doesn't support --w"],
-        ['trash --bucket scratch', 'GET /v1/trash?bucket=scratch', ''],
-        ['del-all notes a --bucket notes', 'POST /v1/deletions', "doesn't support --bucket"],
-        ['invite --json --name Laptop', 'POST /v1/invites', "doesn't support --name"],
-        ['export --deleted', 'GET /v1/export', "doesn't support --deleted"],
-        ['jobs undo 1 --yes', 'POST /v1/jobs/1/undo', "doesn't support --yes"],
+      for (const [line, request] of [
+        ['empty-trash --bucket scratch --yes', 'DELETE /v1/trash?bucket=scratch'],
+        ['empty-trash scratch --key a --yes --w all', 'DELETE /v1/trash?bucket=scratch&key=a'],
+        ['trash --bucket scratch', 'GET /v1/trash?bucket=scratch'],
       ] as const) {
         asked.length = 0;
         const { code, err } = await run(dir, ...line.split(' '));
-        assert.deepEqual([code, asked[0], /doesn't support --\w+/.exec(err)?.[0] ?? err], [0, request, warning]);
+        assert.deepEqual([code, asked[0], err], [0, request, '']);
       }
     },
   );
 });
 
-test('restore warns of options that belong to its other mode', async () => {
+test('restore warns of a bucket that does not exist', async () => {
   await withMember(
     (request, response) => {
       response.end(
@@ -175,21 +165,10 @@ test('restore warns of options that belong to its other mode', async () => {
       );
     },
     async (dir) => {
-      const { code, err } = await run(dir, 'restore', 'nots', '--at', '2026-12-20', '--w', 'all', '--context', 'c');
-      assert.deepEqual(
-        [code, err],
-        [
-          0,
-          'ringleaf: --w doesn\'t apply with --at, so it was ignored\nringleaf: --context doesn\'t apply with --at, so it was ignored\nringleaf: bucket "nots" not found; available buckets: notes\n',
-        ],
-      );
+      const { code, err } = await run(dir, 'restore', 'nots', '--at', '2026-12-20');
+      assert.deepEqual([code, err], [0, 'ringleaf: bucket "nots" not found; available buckets: notes\n']);
     },
   );
-  const { answer, writes } = keyWith([sibling('a:1', 'A')], [sibling('z:1', 'old')]);
-  await withMember(answer, async (dir) => {
-    const { code, err } = await run(dir, 'restore', 'b', 'k', 'z:1', '--prefix', 'p');
-    assert.deepEqual([code, err, writes.length], [0, 'ringleaf: --prefix requires --at, so it was ignored\n', 1]);
-  });
 });
 
 test('get does not write siblings to a file, and says so', async () => {
