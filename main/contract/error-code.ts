@@ -56,6 +56,8 @@ export interface ApiErrorBody {
   readonly away?: readonly string[];
   /** With `maybeStale`: how many devices own the key. */
   readonly owners?: number;
+  /** With `maybeStale`: the cause is a sloppy quorum. */
+  readonly sloppy?: true;
   /** With `NOT_FOUND` for a deleted key, or `PRECONDITION_FAILED` for `widen`: the context for writing the key again. */
   readonly context?: string;
   /** With `HAS_SIBLINGS` for a patch with `inConflict`: its fields that are disputed. Absent if the row is locked. */

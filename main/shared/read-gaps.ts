@@ -2,6 +2,8 @@
 import type { HistoryResult, MemberInfo, QueryWarning } from '../contract/index.ts';
 
 const NAMED_MAX = 5;
+const SLOPPY_STEP =
+  ' The bucket allows sloppy quorums. To read it while other devices are offline, set "sloppy: false" in its settings.';
 
 /** The fields by which the member marks an answer, or a `NOT_FOUND` error. */
 export interface ReadMarks {
@@ -11,6 +13,7 @@ export interface ReadMarks {
   readonly gap?: true | undefined;
   readonly away?: readonly string[] | undefined;
   readonly owners?: number | undefined;
+  readonly sloppy?: boolean | undefined;
   /** Says what the answer lacks, if the caller has found that itself. */
   readonly omitted?: string | undefined;
   readonly warnings?: readonly QueryWarning[] | undefined;
@@ -35,6 +38,8 @@ export interface ReadGap {
   readonly devices: readonly string[];
   /** Present if the cause is not an offline device, so that a retry does not help. */
   readonly reason?: string;
+  /** A strict bucket would have answered. */
+  readonly isSloppy?: true;
 }
 
 /** Returns the gap that makes the read fail, or `undefined` if the answer is whole or the options accept it. */
@@ -51,7 +56,8 @@ export function refusedGap(marks: ReadMarks, options: GapOptions): ReadGap | und
       return { kind: 'partial', devices };
   }
   const isStale = marks.maybeStale === true || marks.gap === true || devices.length > 0 || warns('MAYBE_STALE');
-  return isStale && !acceptsStale(options, marks.owners) ? { kind: 'stale', devices } : undefined;
+  if (!isStale || acceptsStale(options, marks.owners)) return undefined;
+  return { kind: 'stale', devices, ...(marks.sloppy === true && { isSloppy: true }) };
 }
 
 /** @param owners The number of the key's owners. Without it, only a quorum of one counts as less than a majority. */
@@ -68,7 +74,7 @@ function acceptsStale(options: GapOptions, owners = 0): boolean {
  * @param option The option that accepts the gap, as the caller's interface spells it.
  */
 export function describeGap(
-  { kind, devices, reason }: ReadGap,
+  { kind, devices, reason, isSloppy }: ReadGap,
   members: readonly Pick<MemberInfo, 'memberId' | 'name' | 'status' | 'liveness' | 'self'>[],
   option: string,
 ): string {
@@ -80,7 +86,7 @@ export function describeGap(
   const cause = members.some(({ self, status }) => self && hasDeparted(status))
     ? 'this device is no longer in the team. Use another member'
     : `${ids.length > 0 ? `couldn't reach ${names.join(', ')}${more}` : 'too few devices responded'}. Try again later`;
-  return `The result may be ${kind === 'stale' ? 'out of date' : 'incomplete'}: ${cause}, or use ${option} to accept it.`;
+  return `The result may be ${kind === 'stale' ? 'out of date' : 'incomplete'}: ${cause}, or use ${option} to accept it.${isSloppy ? SLOPPY_STEP : ''}`;
 }
 
 function hasDeparted(status: MemberInfo['status']): boolean {

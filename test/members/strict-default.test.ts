@@ -1,6 +1,7 @@
 /** Strict quorums are the default. Sloppy quorums and offline work are choices, in teams with more members than copies. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { describeGap, refusedGap } from '../../main/shared/read-gaps.ts';
 import { hasCode, readKey } from '../../main/shared/reads.ts';
 import { PARTS_BUCKET } from '../../p2p/index.ts';
 import { decodeMessage } from '../../p2p/wire/codec.ts';
@@ -93,6 +94,22 @@ test('QP-134 a sloppy get finds a write that online fallbacks have yet to hand o
     const { siblings, maybeStale } = await device.call('get', { bucket, key });
     assert.deepEqual([siblings.map(({ value }) => value), maybeStale], [['new'], undefined]);
   }
+});
+
+test('QP-134 a read that fails only because its bucket is sloppy gives the step, and the step works', async (t) => {
+  const { team, ada } = await formTeam(t, FIVE);
+  await ada.call('setBucket', { bucket, sloppy: true });
+  await seed(team, ada);
+  const [key = ''] = KEYS;
+  const { owners, others } = await rolesOf(team, key);
+  const [reader] = owners as [Device];
+  for (const device of others) await device.stop();
+  const gap = refusedGap(await reader.call('get', { bucket, key }), {}) ?? assert.fail('the read is not marked');
+  const message = describeGap(gap, await reader.call('members', {}), '--reachable');
+  for (const part of [...others.map(({ name }) => name), 'sloppy: false']) assert.ok(message.includes(part), message);
+
+  await reader.call('setBucket', { bucket, sloppy: false });
+  assert.equal(refusedGap(await reader.call('get', { bucket, key }), {}), undefined);
 });
 
 test('QP-135 a program’s settings leave a bucket strict, a stored flag stays, and Ringleaf’s own buckets are sloppy', async (t) => {

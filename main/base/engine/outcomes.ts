@@ -154,6 +154,7 @@ export function toReadResult(outcome: CountedRead, whoIs: WhoIs): ReadResult {
     ...(isMaybeStale && { maybeStale: true }),
     ...(outcome.ownersChanging && { ownersChanging: true }),
     ...(away && { away }),
+    ...(outcome.sloppyHolders && { sloppy: true, away: outcome.sloppyHolders }),
   };
 }
 

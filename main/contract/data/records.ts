@@ -288,6 +288,8 @@ export interface ReadResult {
   readonly owners?: number;
   /** The read has its quorum, and has `maybeStale` only because the key is changing owners. */
   readonly ownersChanging?: true;
+  /** The read has its quorum, and has `maybeStale` only because the devices in `away` may hold a sloppy write. */
+  readonly sloppy?: true;
 }
 
 export interface WriteOptions {

@@ -1,7 +1,7 @@
 /** Decides whether a read counts as "not found", and describes that error. */
 import type { ApiErrorBody, ReadResult } from '../../contract/index.ts';
 
-type Staleness = Pick<ReadResult, 'maybeStale' | 'away' | 'owners'>;
+type Staleness = Pick<ReadResult, 'maybeStale' | 'away' | 'owners' | 'sloppy'>;
 
 /** Returns `undefined` if the key has a value. For a deleted key, the error has the context needed to write it again. */
 export function missingKey(result: ReadResult): ApiErrorBody | undefined {
@@ -11,7 +11,7 @@ export function missingKey(result: ReadResult): ApiErrorBody | undefined {
 }
 
 export function noSuchKey(
-  { maybeStale, away, owners }: Staleness,
+  { maybeStale, away, owners, sloppy }: Staleness,
   facts: Pick<ApiErrorBody, 'context' | 'movedTo'> = {},
 ): ApiErrorBody {
   const message =
@@ -23,5 +23,6 @@ export function noSuchKey(
     ...(maybeStale && { maybeStale }),
     ...(away && { away }),
     ...(owners !== undefined && { owners }),
+    ...(sloppy && { sloppy }),
   };
 }
