@@ -51,7 +51,7 @@ export function refusedGap(marks: ReadMarks, options: GapOptions): ReadGap | und
   if (options.allowPartial !== true) {
     const reason = marks.omitted ?? warnings.find((warning) => warning.omits)?.message;
     if (reason !== undefined) return { kind: 'partial', devices, reason };
-    if (history?.cut === true) return { kind: 'partial', devices, reason: 'The history is too long for one answer.' };
+    if (history?.cut === true) return { kind: 'partial', devices, reason: 'Some earlier versions are missing.' };
     if (partial === true || ('length' in partial && partial.length > 0) || warns('UNREADABLE'))
       return { kind: 'partial', devices };
   }

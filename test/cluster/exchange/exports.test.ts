@@ -121,6 +121,6 @@ test('without the other devices an export fails, or says what it lacks', TIMEOUT
   const zipped = unzipSync(readFileSync(`${out}.zip`));
   const gaps = Buffer.from(zipped['Not exported.txt'] ?? []).toString();
   assert.match(gaps, /^Some devices were offline[^]*films\/\w\.mp4: stored on devices/);
-  assert.match(stderr, /may be out of date[^]*files weren't exported/);
+  assert.match(stderr, /may be out of date[^]*files couldn't be exported/);
   for (const [path, bytes] of Object.entries(zipped)) if (path.endsWith('.mp4')) assert.ok(FILM.equals(bytes));
 });

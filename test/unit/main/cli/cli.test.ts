@@ -188,7 +188,7 @@ test('exit codes are told apart, and --json prints the body', async () => {
   }
 });
 
-test('QP-101 possibly stale output is marked on stderr', async () => {
+test('QP-101 possibly stale output fails, or is marked on stderr with --reachable', async () => {
   const sibling = {
     value: 'x',
     encoding: 'utf8',
@@ -202,13 +202,15 @@ test('QP-101 possibly stale output is marked on stderr', async () => {
   };
   for (const stale of [{}, { maybeStale: true }]) {
     const answer: RequestListener = (request, response) => {
-      if (request.url === '/v1/export')
+      if (request.url === '/v1/members') response.end('[]');
+      else if (request.url?.startsWith('/v1/export') === true)
         response.writeHead(200, 'maybeStale' in stale ? { 'x-maybe-stale': 'true' } : {}).end('x');
       else response.end(JSON.stringify({ context: 'c', siblings: [sibling], keys: [], ...stale }));
     };
     await withMember(answer, async (dir) => {
       for (const words of [['get', 'b', 'k'], ['export'], ['ls', 'b']]) {
-        const { code, out, err } = await run(dir, ...words);
+        assert.equal((await run(dir, ...words)).code, 'maybeStale' in stale ? 4 : 0);
+        const { code, out, err } = await run(dir, ...words, '--reachable');
         assert.equal(code, 0);
         if (words[0] !== 'ls') assert.equal(out, 'x');
         assert.equal(err.includes('may be out of date'), 'maybeStale' in stale, words[0]);
@@ -239,7 +241,7 @@ test('QP-104 offline devices are named on stderr', async () => {
     );
     const backup = await run(dir, 'export', '--reachable');
     assert.deepEqual([backup.code, backup.out], [0, 'x']);
-    assert.match(backup.err, /couldn't reach Attic, m3, which.*\n.*2 files were exported without their contents/);
+    assert.match(backup.err, /couldn't reach Attic, m3, which.*\n.*2 files lack their contents/);
   });
 });
 

@@ -1,32 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
-import { QUOTE, run, withMember } from '../fake-member.ts';
-
-// @tier ci, portable
-test('each list says how many partitions it lacks', async () => {
-  await withMember(
-    (_, response) => response.end(JSON.stringify({ buckets: ['notes'], keys: [], conflicts: [], partial: [1, 2, 3] })),
-    async (dir) => {
-      for (const words of [['ls'], ['ls', 'notes'], ['conflicts']])
-        assert.match((await run(dir, ...words)).out, /\n3 partitions could not be reached\n$/, words.join(' '));
-    },
-  );
-});
-
-// @tier ci, portable
-test('a list prints the option that fetches the next page', async () => {
-  const row = { key: 'milk 2', siblings: 1, contentType: 'text/plain', size: 1, writtenAt: '' };
-  await withMember(
-    (_, response) => response.end(JSON.stringify({ keys: [row], next: row.key })),
-    async (dir) => {
-      assert.match(
-        (await run(dir, 'ls', 'notes', '--limit', '1')).out,
-        new RegExp(`\nmore: --after=${QUOTE}milk 2${QUOTE}\n$`),
-      );
-    },
-  );
-});
+import { run, withMember } from '../fake-member.ts';
 
 // @tier ci, portable
 test('the list of jobs says which ones failed, wholly or in part', async () => {

@@ -240,9 +240,12 @@ test('an export of a folder says what it leaves out', async () => {
   });
   await member.stop();
   await spoilRow(join(dataDir, 'store'), objectKey(keyRef(RECORD.bucket, RECORD.key, 8)));
+  const before = readFileSync(backup, { encoding: 'utf8', flag: 'a+' });
+  assert.match(await exported('--from', dataDir, '--file', backup), /damaged on this disk\. Use --reachable/);
+  assert.equal(readFileSync(backup, 'utf8'), before);
   assert.match(
-    await exported('--from', dataDir, '--file', backup),
-    /some records were skipped because they are damaged on this disk/,
+    await exported('--from', dataDir, '--file', backup, '--reachable'),
+    /Some records are damaged on this disk/,
   );
   assert.match(readFileSync(backup, 'utf8'), /^[^\n]*"key":"other"[^\n]*\n$/);
 });
@@ -272,8 +275,8 @@ test('records lost with part of a file are reported every time', async () => {
   ]);
   for (const _ of ['first', 'second'])
     assert.match(
-      await exported('--from', aside, '--file', backup),
-      /some records were skipped because they are damaged on this disk/,
+      await exported('--from', aside, '--file', backup, '--reachable'),
+      /Some records are damaged on this disk/,
     );
   assert.ok(readFileSync(backup, 'utf8').split('\n').length <= 30);
   cpSync(aside, join(root, 'gaps-now', from), { recursive: true });
