@@ -57,14 +57,16 @@ after(async () => {
   await removeDir(member.dataDir);
 });
 
-test('programs get a warning for a label, and resolve it with an option', TIMEOUT, async () => {
+test('a label is refused, unless an option resolves it', TIMEOUT, async () => {
   await send('PUT', 'parts/keys/Bolt.json', { qty: 10 });
   await send('PATCH', 'parts/keys/Bolt.json?labels=true', { add: { 'In stock': -1 } });
   await run(command('patch', bucket, 'Bolt', '--add', 'In stock=-2', '--labels'));
   await run(command('change', bucket, 'Bolt.json', '--set', 'Supplier=Nordic A/S', '--labels'));
-  assert.match((await run(command('patch', bucket, 'Bolt.json', '--add', 'In stock=-2'))).stderr, /use "qty"/);
+  const refusal = { code: 1, stderr: /Use the field "qty".*--labels/ };
+  await assert.rejects(run(command('patch', bucket, 'Bolt.json', '--add', 'In stock=-2')), refusal);
+  await assert.rejects(run(command('change', bucket, 'Bolt.json', '--set', 'In stock=1')), refusal);
   assert.match((await run(command('change', bucket, 'Bolt.json', '--set', 'due=soon'))).stderr, /does not fit/);
-  assert.deepEqual(await stored('Bolt.json'), { qty: 7, shop: nordId, 'In stock': -2, due: 'soon' });
+  assert.deepEqual(await stored('Bolt.json'), { qty: 7, shop: nordId, due: 'soon' });
 });
 
 test('an assistant writes back what the tools show', TIMEOUT, async () => {
@@ -114,6 +116,13 @@ test('an assistant that removes a stray field keeps the column with that label',
   const { warnings } = await assistant.use('patch', { bucket, key: 'Peg.json', unset: ['In stock'] });
   assert.deepEqual(await stored('Peg.json'), { qty: 3 });
   assert.match(warnings[0].message, /"qty"/);
+});
+
+test('an assistant’s patch that names a column twice makes no second field', TIMEOUT, async () => {
+  const name = { bucket, key: 'Rivet.json' };
+  await send('PUT', 'parts/keys/Rivet.json', { qty: 3 });
+  assert.match((await assistant.attempt('patch', { ...name, set: { qty: 1, 'In stock': 2 } })).text, /BAD_REQUEST/);
+  assert.deepEqual(await stored(name.key), { qty: 3 });
 });
 
 test('an assistant that replaces a row keeps the cells that it did not change', TIMEOUT, async () => {
