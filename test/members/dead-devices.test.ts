@@ -169,7 +169,7 @@ for (const manner of ['singly', 'together'])
 
     const admin = living(team)[0]!;
     for (const members of manner === 'singly' ? dead.map((one) => [idOf(one)]) : [dead.map(idOf)]) {
-      await admin.call('removeMembers', { members });
+      await admin.call('removeMembers', { members, force: true });
       // A read may be refused during the transfers, but must not miss.
       for (const device of living(team))
         await expectToOpen(device).catch((error: { code?: string }) => {

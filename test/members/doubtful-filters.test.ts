@@ -168,8 +168,7 @@ test('a name that several columns have is reported with their fields', TIMEOUT, 
   const { team, ada, query } = await stock(t);
   for (const asked of [{ where: 'Note = ""' }, { sort: 'note' }, { fields: 'Note' }])
     assert.match((await query(asked)).said.get('AMBIGUOUS_COLUMN') ?? '', /\[a\], \[b\]/);
-  const { warnings } = await ada.call('setExpiry', { bucket, field: 'note', dryRun: true });
-  assert.match(warnings?.[0]?.message ?? '', /"a" or "b"/);
+  await assert.rejects(ada.call('setExpiry', { bucket, field: 'note', dryRun: true }), /"a" or "b"/);
   const request = { bucket, contentType: 'text/csv', dryRun: true };
   const report = await team.run(importSheet(ada.member.dispatch.engine(), Buffer.from('key,Note\nbolt,x\n'), request));
   assert.match(report.warnings?.find(({ code }) => code === 'AMBIGUOUS_COLUMN')?.message ?? '', /a, b/);

@@ -157,7 +157,7 @@ test('an export names the present records, and leaves the bases of other files a
 test('a program overwrites edits only in a plain bucket', TIMEOUT, async (t) => {
   const { team, ada } = await formTeam(t, ['ada']);
   const ports = { engine: ada.member.dispatch.engine(), runner: ada.member.backend.session.sheets };
-  await ada.call('beginBucket', { bucket });
+  await ada.call('setBucket', { bucket: 'plain', merging: 'people' });
   for (const [folder, written, pages] of [
     ['plain', 1, 0],
     [bucket, 0, 1],

@@ -13,7 +13,7 @@ async function withWords(t: TestContext, benIs: Access = 'editor', cleoIs: Acces
   const { team, ada, ben, cleo } = formed;
   const ids = new Map(team.devices.map((device) => [device, device.member.backend.memberId]));
   const grant = (by: Device, to: Device, access: Access) => by.call('setAccess', { memberId: ids.get(to)!, access });
-  const remove = (by: Device, gone: Device) => by.call('removeMember', { member: ids.get(gone)! });
+  const remove = (by: Device, gone: Device) => by.call('removeMember', { member: ids.get(gone)!, force: true });
   /** Waits until the devices show these members, by name. */
   const agree = (expected: string, devices = team.devices) =>
     team.until(async () => {

@@ -101,7 +101,7 @@ type Scattered = Awaited<ReturnType<typeof scattered>>;
 const CHANGES: Readonly<Record<string, (team: Scattered) => Promise<unknown>>> = {
   'the member leaves': ({ cy }) => cy.call('leave', {}),
   'the member leaves by force': ({ cy }) => cy.call('leave', { force: true }),
-  'the member is removed': ({ ada, member }) => ada.call('removeMember', { member }),
+  'the member is removed': ({ ada, member }) => ada.call('removeMember', { member, force: true }),
   'another member leaves': ({ ben }) => ben.call('leave', {}),
   'another member joins': ({ team, ada }) => team.join('dee', ada),
   async 'the member is demoted and promoted'({ team, ada, member }) {
@@ -173,7 +173,7 @@ test('CQ-170 a search is marked in a bucket whose other owners are offline', TIM
 
 test('CQ-170 a removed member serves every walk, with a mark', TIMEOUT, async (t) => {
   const { team, ada, cy, engine, member, walkAll } = await scattered(t);
-  await ada.call('removeMember', { member });
+  await ada.call('removeMember', { member, force: true });
   await team.until(() => assert.equal(engine.standing().status, 'removed'));
   assert.deepEqual(new Set(await walkAll()), new Set(['marked']));
   const pages = [
@@ -205,7 +205,7 @@ for (const name of ['backup', 'table', 'files'])
     const { team, ada, engine, member } = await scattered(t);
     let removal: Promise<unknown> | undefined;
     const remove = async () => {
-      await ada.call('removeMember', { member });
+      await ada.call('removeMember', { member, force: true });
       await team.until(() => assert.equal(engine.standing().status, 'removed'));
     };
     const executeThenRemove: Engine['execute'] = async (command) => {

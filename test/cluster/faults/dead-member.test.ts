@@ -44,7 +44,7 @@ test('an encrypted standby restores a dead member’s keys and file parts, and s
   assert.ok((await statusOf(survivor)).counts.keys > before);
 
   for (const member of others) await member.kill();
-  const body = JSON.stringify({ members: [dead, ...others].map(({ memberId }) => memberId) });
+  const body = JSON.stringify({ members: [dead, ...others].map(({ memberId }) => memberId), force: true });
   assert.equal((await survivor.ask('POST', '/v1/members/remove', { body })).status, 200);
   for (const path of PATHS) assert.equal((await answered(() => survivor.ask('GET', path))).text, path);
   assert.ok(film.equals((await answered(() => survivor.ask('GET', FILM))).bytes));

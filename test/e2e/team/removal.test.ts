@@ -70,7 +70,10 @@ test('Remove lists the admitted devices, and asks before it removes a last owner
   await page.getByTestId('departure-dialog').waitFor({ state: 'detached' });
   await close(opened);
 
-  const { code, out, err } = await run(desk.dataDir, 'remove', 'Spare');
+  const refused = await run(desk.dataDir, 'remove', 'Spare');
+  assert.deepEqual([refused.code, refused.out], [1, '']);
+  assert.match(refused.err, /only copies.*--force/);
+  const { code, out, err } = await run(desk.dataDir, 'remove', 'Spare', '--force');
   assert.deepEqual([code, out], [0, `removed Spare ${spare.memberId}\n`]);
   assert.match(err, /only copies/);
 });

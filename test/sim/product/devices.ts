@@ -34,7 +34,7 @@ export const DEVICE_OPERATIONS: Readonly<Record<string, Operation>> = {
       await world.settle();
       const member = device.member.backend.memberId;
       await device.crash();
-      await apiOf(founder).removeMember({ member });
+      await apiOf(founder).removeMember({ member, force: true });
       world.remove(device);
       await world.team.pass(HANDOVER_MS);
       await world.settle();
