@@ -209,7 +209,7 @@ test('HTTP, the client and the command line agree', TIMEOUT, async (t) => {
   assert.deepEqual(bare?.values, {});
   const unsorted = await Readable.from(client.bucket('Stock').query({ sort: [], limit: 2 })).toArray();
   assert.deepEqual(unsorted, (await query({ limit: '2' })).json().records);
-  const { stdout } = await run(
+  const { stdout, stderr } = await run(
     'query',
     'Stock',
     '--where',
@@ -226,7 +226,8 @@ test('HTTP, the client and the command line agree', TIMEOUT, async (t) => {
     ['key', 'stock'],
     ...page.records.map(({ key, values }) => [key, JSON.stringify(values['stock']) ?? '-']),
   ]);
-  assert.match(stdout, /more: --after \S+/);
+  assert.equal(lines.length, 7);
+  assert.match(stderr, /more: --after=\S+/);
   await assert.rejects(Readable.from(client.bucket('Stock').query({ where: 'Typo' })).toArray(), {
     code: 'BAD_REQUEST',
   });
