@@ -5,18 +5,12 @@ import type { BatchDelete, BatchPut, BatchResult } from '../contract/index.ts';
 import { JOINED_CALLS_MAX } from '../shared/joined-calls.ts';
 import type { Write } from './calls.ts';
 import { JSON_HEADERS, type Operation } from './connection.ts';
-import {
-  errorFromResponse,
-  isRingleafErrorWithCode,
-  isMemberFault,
-  isTransient,
-  keyFailure,
-  staleReadError,
-} from './error-kinds.ts';
+import { errorFromResponse, isRingleafErrorWithCode, isMemberFault, isTransient, keyFailure } from './error-kinds.ts';
 import { RingleafError } from './error.ts';
 import { Failover } from './failover.ts';
+import { gapError } from './gaps.ts';
 import type { Route } from './hedged-reads.ts';
-import { isFresh, type Keys } from './keys.ts';
+import { isFresh, sloppyOfRead, type Keys } from './keys.ts';
 import type { ReadOptions, WriteOptions, Written } from './types.ts';
 
 const LISTS = ['puts', 'deletes', 'gets'] as const;
@@ -105,11 +99,13 @@ function fieldsOf({ value, contentType, context, ...rest }: Write): BatchPut | B
 async function sendChunk<T>(
   { connection, reads, bucket }: Keys<T>,
   chunk: readonly Encoded[],
-  { w, r, base, sloppy, timeoutMs, fallback, allowStale }: ReadOptions & WriteOptions,
+  options: ReadOptions & WriteOptions,
   operation: Operation,
 ): Promise<RingleafError | undefined> {
+  const { w, r, base, timeoutMs, fallback } = options;
   // A chunk has only writes or only gets.
   const failover = chunk[0]?.item.write && new Failover(connection);
+  const sloppy = failover ? options.sloppy : sloppyOfRead(options);
   const failed = <E>(error: E) => failover?.failed(error) ?? error;
   const backoff = operation.backoff();
   for (let pending = chunk; ;) {
@@ -135,7 +131,7 @@ async function sendChunk<T>(
     for (const { list, sent } of lists)
       for (const [index, { item }] of sent.entries()) {
         const { key: _, status = 500, ...fields } = answers[list][index] ?? {};
-        item.answer = answerOf(item, status, fields, allowStale);
+        item.answer = answerOf(item, status, fields, options);
         if (failover) reads.recordWrite(bucket, item.key, { w }, fields as Partial<Written>);
       }
     // The refused keys share one check of the member.
@@ -158,9 +154,9 @@ async function sendChunk<T>(
   }
 }
 
-function answerOf({ list }: Item, status: number, fields: object, allowStale: boolean | undefined): object {
-  if (list === 'gets' && allowStale === false && !isFresh(fields)) return staleReadError();
-  return status < 400 ? fields : errorFromResponse(status, fields);
+function answerOf({ list }: Item, status: number, fields: object, options: ReadOptions & WriteOptions): object {
+  const gap = list === 'gets' && (status < 400 || status === 404) ? gapError(fields, options) : undefined;
+  return gap ?? (status < 400 ? fields : errorFromResponse(status, fields));
 }
 
 /** 413 marks a get that is cut off, and is asked for again. */

@@ -2,15 +2,16 @@
 import { sendAll, type Item } from './batch-requests.ts';
 import { beginWrite, normalizedKeyId } from './calls.ts';
 import type { Operation } from './connection.ts';
-import type { Contexts, Use } from './contexts.ts';
+import type { ContextMemory, Use } from './contexts.ts';
 import { copyOf, keyFailure } from './error-kinds.ts';
+import { withDeviceNames } from './gaps.ts';
 import { absent, resolveEntryValue, writtenOf, type ReadResponse, type Keys } from './keys.ts';
+import { checkBatch } from './options.ts';
 import type { Batch, BatchResults, BucketOptions, Conditions, Settled, WriteIdentity, Written } from './types.ts';
-import { warnOfBatchFields } from './warnings.ts';
 
 export interface BatchRun<T> {
   readonly keys: Keys<T>;
-  readonly contexts: Contexts;
+  readonly contexts: ContextMemory;
   readonly options: BucketOptions<T>;
   readonly operation: Operation;
 }
@@ -18,9 +19,9 @@ export interface BatchRun<T> {
 type Wanted = WriteIdentity & Conditions & { readonly key: string; readonly value: Buffer | undefined };
 
 export async function runClientBatch<T>(run: BatchRun<T>, batch: Batch<T>): Promise<BatchResults<T>> {
-  warnOfBatchFields(batch, run.options);
   const { puts = [], deletes = [], gets = [] } = batch;
   // An invalid argument must fail the call before anything is written.
+  checkBatch(batch);
   const ids = gets.map((key) => normalizedKeyId(run.keys.bucket, key));
   const { codec } = run.keys;
   if (puts.length > 0 && codec.decodeStream !== undefined)
@@ -76,7 +77,10 @@ async function getAll<T>(
   const seen = new Map<string | undefined, string>();
   try {
     await sendAll(keys, items, options, operation);
-    for (const [index, { key, answer }] of items.entries()) {
+    const unnamed = items.map(({ answer }) => answer);
+    const answers = await withDeviceNames(keys.connection, unnamed, operation.signal);
+    for (const [index, key] of names.entries()) {
+      const answer = answers[index];
       try {
         const entry = await keys.decodeEntry(
           key,

@@ -3,9 +3,9 @@ import { randomUUID } from 'node:crypto';
 import type { Readable } from 'node:stream';
 import { keyId } from '../shared/same-key.ts';
 import { checkText } from './codecs.ts';
-import { CONTEXT_ADVICE, type Contexts, type Use } from './contexts.ts';
-import { newError } from './error-kinds.ts';
-import type { BucketOptions, Conditions, WriteIdentity } from './types.ts';
+import type { ContextMemory, Use } from './contexts.ts';
+import { contextRequired } from './error-kinds.ts';
+import type { KeyWriteOptions } from './types.ts';
 
 /** Everything that identifies a write, fixed before its first attempt. */
 export interface Write<Body = Buffer> {
@@ -31,16 +31,10 @@ export function normalizedKeyId(bucket: string, key: string): string {
  * @throws RingleafError `CONTEXT_REQUIRED`.
  */
 export function beginWrite<Body extends Buffer | Readable>(
-  contexts: Contexts,
+  contexts: ContextMemory,
   bucket: string,
   { key, value, contentType }: Pick<Write<Body>, 'key' | 'value' | 'contentType'>,
-  {
-    context: given,
-    writeId = randomUUID(),
-    ifMatch,
-    ifAbsent,
-    overwrite,
-  }: WriteIdentity & Conditions & Pick<BucketOptions<unknown>, 'overwrite'>,
+  { context: given, writeId = randomUUID(), ifMatch, ifAbsent, overwrite }: KeyWriteOptions,
 ): { readonly write: Write<Body>; readonly use: Use } {
   const id = normalizedKeyId(bucket, key);
   const conditions = { ...(ifMatch !== undefined && { ifMatch }), ...(ifAbsent === true && { ifAbsent }) };
@@ -48,9 +42,9 @@ export function beginWrite<Body extends Buffer | Readable>(
   const context = given ?? (isConditional ? '' : undefined);
   if (context === undefined && overwrite === true)
     return { write: { key, value, contentType, context: '', writeId, overwrites: true }, use: contexts.writeApart(id) };
-  const use = context === undefined ? contexts.write(id) : { ...contexts.writeApart(id), context };
+  const use = context === undefined ? contexts.write(id, writeId) : { ...contexts.writeApart(id), context };
   if (value !== undefined || use.context !== '' || isConditional)
     return { write: { key, value, contentType, context: use.context, writeId, ...conditions }, use };
   use.end();
-  throw newError('CONTEXT_REQUIRED', `No version of "${key}" was read, so none can be deleted. ${CONTEXT_ADVICE}`);
+  throw contextRequired(`The delete of "${key}" names no version.`);
 }

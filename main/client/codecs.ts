@@ -2,6 +2,7 @@
 import { isUtf8 } from 'node:buffer';
 import type { Readable } from 'node:stream';
 import { types } from 'node:util';
+import { parseExactly, stringifyExactly } from './exact-json.ts';
 import { openUpload, StoredStream } from './streams.ts';
 import type { ByteStream } from './types.ts';
 
@@ -34,12 +35,8 @@ const text: Codec<string> = {
 
 const json: Codec<unknown> = {
   contentType: 'application/json',
-  encode(value) {
-    const source = JSON.stringify(value) as string | undefined;
-    if (source === undefined) throw new TypeError(`JSON has no value of the type ${typeof value}.`);
-    return Buffer.from(source);
-  },
-  decode: (bytes, reading) => JSON.parse(text.decode(bytes, reading).replace(/^\uFEFF/, '')) as unknown,
+  encode: (value) => Buffer.from(stringifyExactly(value)),
+  decode: (bytes, reading) => parseExactly(text.decode(bytes, reading).replace(/^\uFEFF/, '')),
 };
 
 const bytes: Codec<Uint8Array> = {

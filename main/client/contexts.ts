@@ -1,17 +1,14 @@
 /**
- * Remembers, for each key, the context of the version that the caller last read or wrote.
+ * Remembers, for each key, the context of the version that a session last read or wrote.
  *
  * Calls that follow each other come from one caller. Calls on one key that overlap come from several, and nothing tells
  * whose read a later write follows. From then on, a write of that key needs its own context.
  */
-import { newError } from './error-kinds.ts';
+import { contextRequired } from './error-kinds.ts';
 
 const KEYS_MAX = 10_000;
 /** Bounds names and contexts together. A context grows with each restart of a member that writes its key. */
 const CHARS_MAX = 4_000_000;
-
-export const CONTEXT_ADVICE =
-  'Pass the context from read(), or use bucket(name, { overwrite: true }), which also replaces unseen versions.';
 
 interface Memory {
   readonly id: string;
@@ -31,30 +28,40 @@ export interface Use {
   readonly end: (context?: string) => void;
 }
 
-export class Contexts {
+/** What a client or a session remembers of its calls. */
+export interface ContextMemory {
+  /** Records a call that shows or changes a value, but leaves no context. */
+  note?(id: string): void;
+  /** Starts a read whose value goes to the caller. */
+  read(id: string): Use;
+  /**
+   * Starts a write that replaces the remembered version. Its `context` is empty if there is none.
+   * @throws RingleafError `CONTEXT_REQUIRED`.
+   */
+  write(id: string, writeId: string): Use & { readonly context: string };
+  /** Starts a write that has its own context. */
+  writeApart(id: string): Use;
+}
+
+export class Contexts implements ContextMemory {
   readonly #keys = new Map<string, Memory>();
   /** The ends of a list in the order of use. A `Map` finds its first entry only by skipping the deleted ones. */
   #oldest: Memory | undefined;
   #newest: Memory | undefined;
   #chars = 0;
 
-  /** Starts a read whose value goes to the caller. */
   read(id: string): Use {
     return this.#use(id, (memory, context) => this.#set(memory, context, true));
   }
 
-  /**
-   * Starts a write that replaces the remembered version. Its `context` is empty if there is none.
-   * @throws RingleafError `CONTEXT_REQUIRED`.
-   */
   write(id: string): Use & { readonly context: string } {
     const { memory, end } = this.#use(id, (written, context) => this.#set(written, context, false));
     if (!memory.isShared) return { context: memory.context, end };
     end();
-    throw newError('CONTEXT_REQUIRED', `Calls on this key have overlapped in this session. ${CONTEXT_ADVICE}`);
+    throw contextRequired('Calls on this key have overlapped in this session.');
   }
 
-  /** Starts a write that has its own context. The result is remembered unless a read still awaits its write. */
+  /** The result is remembered unless a read still awaits its write. */
   writeApart(id: string): Use {
     return this.#use(id, (memory, context) => {
       if (!memory.isRead) this.#set(memory, context, false);

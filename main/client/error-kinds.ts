@@ -19,17 +19,17 @@ export function errorFromResponse(status: number, body: unknown, retryAfterMs = 
     : newError('BAD_RESPONSE', `The response has status ${status} and no error code.`, { status });
 }
 
-/** The error for a read that is marked `maybeStale`, under `allowStale: false`. */
-export function staleReadError(): RingleafError {
-  const message = 'The result may be stale: too few owners answered, or this member has left the team.';
-  return newError('QUORUM_UNREACHABLE', message, { details: { maybeStale: true } });
+/** The error for a write that does not say which versions it replaces. */
+export function contextRequired(reason: string): RingleafError {
+  const advice =
+    'Use update(), pass { overwrite: true } or the context from read(), or read and write in a session() for each task.';
+  return newError('CONTEXT_REQUIRED', `${reason} ${advice}`);
 }
 
 /** Copies the error, because one failure can end many calls. */
 export function copyOf<E>(error: E, writeId?: string): E | RingleafError {
   if (!(error instanceof RingleafError)) return error;
-  const { code, message, status, details, retryAfterMs, cause } = error;
-  return newError(code, message, { status, details, retryAfterMs, cause, writeId });
+  return newError(error.code, error.message, { ...(error as ErrorInit), cause: error.cause, writeId });
 }
 
 export function isRingleafErrorWithCode(

@@ -6,6 +6,7 @@ export type RingleafErrorCode =
   | 'NO_CONNECTION'
   | 'BAD_RESPONSE'
   | 'BAD_VALUE'
+  | 'PARTIAL_RESULT'
   | 'CLOSED'
   | 'OTHER_TEAM'
   | 'OUTCOME_UNKNOWN';

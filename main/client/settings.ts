@@ -1,8 +1,8 @@
 /** The calls for a bucket's settings and its rule of expiry. Each can be repeated without harm, so each is retried. */
 import type { BucketInfo } from '../contract/index.ts';
 import { JSON_HEADERS, type Connection, type Request } from './connection.ts';
+import { optionsOf, type CallName } from './options.ts';
 import type { BucketExpiry, BucketSettings, RetryOptions, StoreBucket } from './types.ts';
-import { withWarnings } from './warnings.ts';
 
 export function createBucketSettings(
   connection: Connection,
@@ -14,9 +14,11 @@ export function createBucketSettings(
   // Without the bucket's name, the settings of one bucket can be given to another.
   const withoutName = ({ bucket: _, ...settings }: BucketInfo): BucketSettings => settings;
   return {
-    get: async (options = {}) => withoutName(await send({ path }, options)),
-    set: async (changes, options = {}) =>
-      withoutName(await send({ method: 'PUT', path, headers: JSON_HEADERS, body: JSON.stringify(changes) }, options)),
+    get: async (options) => withoutName(await send('settings.get', { path }, options)),
+    set: async (changes, options) => {
+      const request = { method: 'PUT', path, headers: JSON_HEADERS, body: JSON.stringify(changes) } as const;
+      return withoutName(await send('settings.set', request, options));
+    },
   };
 }
 
@@ -24,20 +26,26 @@ export function createBucketExpiry(connection: Connection, bucket: string, defau
   const path = ['buckets', bucket, 'expiry'];
   const send = senderOf(connection, defaults);
   return {
-    get: (options = {}) => send({ path }, options),
-    set: (rule, { dryRun, ...options } = {}) =>
-      send({ method: 'PUT', path, query: { dryRun }, headers: JSON_HEADERS, body: JSON.stringify(rule) }, options),
-    remove: (options = {}) => send({ method: 'DELETE', path }, options),
-    run: ({ dryRun, trustWriteTimes, ...options } = {}) =>
-      send({ method: 'POST', path: [...path, 'run'], query: { dryRun, trustWriteTimes } }, options),
+    get: (options) => send('expiry.get', { path }, options),
+    set: (rule, options) => {
+      const query = { dryRun: options?.dryRun };
+      return send(
+        'expiry.set',
+        { method: 'PUT', path, query, headers: JSON_HEADERS, body: JSON.stringify(rule) },
+        options,
+      );
+    },
+    remove: (options) => send('expiry.remove', { method: 'DELETE', path }, options),
+    run: (options) => {
+      const query = { dryRun: options?.dryRun, trustWriteTimes: options?.trustWriteTimes };
+      return send('expiry.run', { method: 'POST', path: [...path, 'run'], query }, options);
+    },
   };
 }
 
 function senderOf(connection: Connection, defaults: RetryOptions) {
-  return <R>(request: Request, options: RetryOptions): Promise<R> => {
-    const { signal, retryForMs = defaults.retryForMs } = withWarnings(options, defaults);
-    return connection.run(request.method === undefined ? 'read' : 'write', { signal, retryForMs }, (operation) =>
+  return async <R>(call: CallName, request: Request, given: RetryOptions | undefined): Promise<R> =>
+    connection.run(request.method === undefined ? 'read' : 'write', optionsOf(call, given, defaults), (operation) =>
       operation.backoff().retry(() => connection.json<R>(request, operation.signal)),
     );
-  };
 }

@@ -1,22 +1,22 @@
 /** Creates, lists and revokes scoped tokens. */
 import type { Connection } from './connection.ts';
-import type { ListedToken, Tokens, WarningOptions } from './types.ts';
-import { withWarnings } from './warnings.ts';
+import { optionsOf } from './options.ts';
+import type { ListedToken, Tokens } from './types.ts';
 
-export function tokensOf(connection: Connection, defaults: WarningOptions): Tokens {
+export function tokensOf(connection: Connection): Tokens {
   return {
-    create: (scope, options = {}) =>
-      connection.run('write', withWarnings(options, defaults), ({ signal }) =>
+    create: async (scope, options) =>
+      connection.run('write', optionsOf('tokens.create', options), ({ signal }) =>
         connection.json({ method: 'POST', path: ['tokens'], body: JSON.stringify(scope) }, signal),
       ),
-    list: (options = {}) =>
+    list: async (options) =>
       connection.retry(
-        withWarnings(options, defaults),
+        optionsOf('tokens.list', options),
         async (signal) =>
           (await connection.json<{ readonly tokens: readonly ListedToken[] }>({ path: ['tokens'] }, signal)).tokens,
       ),
-    revoke: (id, options = {}) =>
-      connection.run('write', withWarnings(options, defaults), async ({ signal }) => {
+    revoke: async (id, options) =>
+      connection.run('write', optionsOf('tokens.revoke', options), async ({ signal }) => {
         await connection.json({ method: 'DELETE', path: ['tokens', id] }, signal);
       }),
   };

@@ -8,10 +8,7 @@ export interface Address {
 }
 
 export interface WarningOptions {
-  /**
-   * Receives the warnings of lists, queries and watches, and `UNKNOWN_OPTION` unless it is passed to one of those calls.
-   * Default: the bucket's, then the client's.
-   */
+  /** Receives the warnings of lists, queries and watches. Default: the bucket's, then the client's. */
   readonly onWarning?: ((warning: Warning) => void) | undefined;
 }
 
@@ -42,7 +39,7 @@ export interface Client {
   /** Values are not checked against `T`. */
   bucket<T = unknown>(name: string, options?: BucketOptions<T> & { readonly as?: 'json' }): Bucket<T>;
   readonly tokens: Tokens;
-  /** Shares the connections, and has its own contexts. Use one per concurrent task. */
+  /** Shares the connections, and remembers the context of each key that it gets or writes. Use one per task. */
   session(): Client;
   /** Closes all sessions. */
   close(): void;
@@ -61,7 +58,7 @@ export interface StoreClient extends Client, AsyncClosable {
   bucket(name: string, options: BucketOptions<ByteStream> & { readonly as: 'stream' }): StoreBucket<ByteStream>;
   /** Values are not checked against `T`. */
   bucket<T = unknown>(name: string, options?: BucketOptions<T> & { readonly as?: 'json' }): StoreBucket<T>;
-  /** Shares the connections, and has its own contexts. Disposing of a session leaves the client open. */
+  /** Shares the connections, and remembers contexts for one task. Disposing of a session leaves the client open. */
   session(): StoreClient;
   /** Lists the keys that have siblings, by bucket and key. */
   conflicts(options?: ConflictOptions): AsyncGenerator<Conflict, void, undefined>;
@@ -99,12 +96,18 @@ export interface RequestOptions extends RetryOptions {
   readonly sloppy?: boolean | undefined;
 }
 
-export interface ReadOptions extends RequestOptions {
+export interface StaleOptions {
+  /**
+   * A read that may have missed a write is retried, and then fails with `QUORUM_UNREACHABLE`. `true` accepts it.
+   * Default: `true` only with `allowPartial`, `fallback`, `sloppy`, or an `r` or `w` below a majority.
+   */
+  readonly allowStale?: boolean | undefined;
+}
+
+export interface ReadOptions extends RequestOptions, StaleOptions {
   readonly r?: Quorum | undefined;
   /** `false` omits the siblings' common ancestor, which makes a read of siblings cheaper. */
   readonly base?: boolean | undefined;
-  /** `false` retries a read that may be stale, and then fails with `QUORUM_UNREACHABLE` and `details.maybeStale`. */
-  readonly allowStale?: boolean | undefined;
 }
 
 export interface OwnCopy {
@@ -134,7 +137,7 @@ export interface WriteOptions extends RequestOptions {
 }
 
 export interface WriteIdentity {
-  /** Overrides the remembered context. `''` replaces nothing. */
+  /** Names the versions that the write replaces. `''` replaces nothing. A session remembers it by default. */
   readonly context?: string | undefined;
   /** Pass the `writeId` of an error to repeat that write. */
   readonly writeId?: string | undefined;
@@ -148,14 +151,18 @@ export interface Conditions {
   readonly ifAbsent?: boolean | undefined;
 }
 
-/** Defaults for the calls of a bucket. */
-export interface BucketOptions<T> extends Omit<GetOptions<T> & WriteOptions, 'signal'> {
+export interface Overwrite {
   /**
    * A put or delete without a context or condition first reads the key's context, and thus overwrites versions that
    * the program has not seen. Deleting an absent key succeeds.
    */
   readonly overwrite?: boolean | undefined;
 }
+
+export interface KeyWriteOptions extends WriteOptions, WriteIdentity, Conditions, Overwrite {}
+
+/** Defaults for the calls of a bucket. */
+export interface BucketOptions<T> extends Omit<GetOptions<T> & WriteOptions, 'signal'>, Overwrite {}
 
 /** Merges concurrent values. `undefined` stands for a deletion, and `base` is a common ancestor: see `baseIsOld`. */
 export type Resolver<T> = (
@@ -225,15 +232,20 @@ export interface Patched extends Written {
   readonly warnings?: readonly (Warning & { readonly field: string })[];
 }
 
-export interface ListOptions extends RetryOptions, OwnCopy {
+/** Selects the rows of a list or a query. */
+export interface RangeOptions extends RetryOptions, StaleOptions {
+  /** Keeps the keys that begin with this text. */
   readonly prefix?: string | undefined;
+  /** Bounds the whole result. */
+  readonly limit?: number | undefined;
+  /** Accepts a result that may be stale or lacks rows, instead of failing. `onWarning` receives the cause. */
+  readonly allowPartial?: boolean | undefined;
+}
+
+export interface ListOptions extends RangeOptions, OwnCopy {
   readonly after?: string | undefined;
-  /** Receives `MAYBE_STALE` for each page that may lack keys. */
-  readonly onWarning?: QueryOptions['onWarning'];
   /** Adds `storedAt`, for which the member reads each key. */
   readonly storedAt?: boolean | undefined;
-  /** Skips keys whose owners are all unreachable, instead of failing. */
-  readonly allowPartial?: boolean | undefined;
 }
 
 export interface ListedKey extends Omit<Version<unknown>, 'value' | 'dot' | 'context'> {
@@ -243,7 +255,7 @@ export interface ListedKey extends Omit<Version<unknown>, 'value' | 'dot' | 'con
 }
 
 /** Columns are named by field or by label. */
-export interface QueryOptions extends RetryOptions {
+export interface QueryOptions extends RangeOptions {
   /** The id or name of a saved view. */
   readonly view?: string | undefined;
   /** A formula that must be true, such as `[Stock] < [Minimum]`. */
@@ -251,9 +263,6 @@ export interface QueryOptions extends RetryOptions {
   /** A leading `-` sorts descending. */
   readonly sort?: readonly string[] | undefined;
   readonly fields?: readonly string[] | undefined;
-  readonly limit?: number | undefined;
-  /** Skips records whose owners are all unreachable, instead of failing. */
-  readonly allowPartial?: boolean | undefined;
 }
 
 export interface QueriedRecord<Values> {
@@ -289,8 +298,8 @@ export interface BatchResults<T> {
 
 export interface WatchOptions extends RetryOptions {
   readonly prefix?: string | undefined;
-  /** Without `since`: receives `PARTIAL_WATCH`, once for each connection, if the member does not store every key. */
-  readonly onWarning?: QueryOptions['onWarning'];
+  /** Accepts a member that stores only some keys, and thus misses changes. Otherwise that is `PARTIAL_FEED`. */
+  readonly allowPartial?: boolean | undefined;
 }
 
 /** `ready` comes first. `missed` follows each reconnection: read the keys again. */
@@ -301,7 +310,6 @@ export type WatchEvent =
 export interface FeedOptions extends WatchOptions {
   /** `'now'`, or the `cursor` of an event. */
   readonly since: string;
-  readonly allowPartial?: boolean | undefined;
 }
 
 export type FeedEvent = { readonly cursor: string } & (
@@ -353,17 +361,20 @@ export interface BucketExpiry {
 export interface Bucket<T> {
   readonly name: string;
   readonly expiry: BucketExpiry;
-  /** Returns the value or `undefined`, and remembers its context. Siblings need `resolve`. */
+  /** Returns the value or `undefined`. A session remembers its context. Siblings need `resolve`. */
   get(key: string, options?: GetOptions<T> & OwnCopy): Promise<T | undefined>;
-  /** Returns all siblings and their context, and remembers nothing. */
+  /** Returns all siblings and their context, which a session does not remember. */
   read(key: string, options?: ReadOptions & OwnCopy & SiblingContexts): Promise<Entry<T>>;
-  /** Replaces what this client last read or wrote. Other versions stay as siblings, unless the bucket has `overwrite`. */
-  put(key: string, value: T, options?: WriteOptions & WriteIdentity & Conditions & KeepApart): Promise<Written>;
-  /** Deletes what this client last read or wrote, or with `overwrite` all versions. */
-  delete(key: string, options?: WriteOptions & WriteIdentity & Conditions): Promise<Written>;
+  /**
+   * Replaces the versions that `context`, a condition, `overwrite` or the session's memory names. Others stay as
+   * siblings. Outside a session, a key that the client has read or written needs one of the first three.
+   */
+  put(key: string, value: T, options?: KeyWriteOptions & KeepApart): Promise<Written>;
+  /** Deletes the versions that `context`, a condition, `overwrite` or the session's memory names. */
+  delete(key: string, options?: KeyWriteOptions): Promise<Written>;
   /** Changes fields of a JSON record. Neither needs nor remembers a context. */
   patch(key: string, patch: Patch<T>, options?: PatchOptions): Promise<Patched>;
-  /** Reads the key, calls `change` once, and writes and returns its result. Updates of one key run in turn. */
+  /** Reads the key, and writes and returns the result of `change`. Calls it again if the key has changed meanwhile. */
   update(
     key: string,
     change: (value: T | undefined) => T | Promise<T>,
@@ -376,10 +387,10 @@ export interface Bucket<T> {
     options?: QueryOptions,
   ): AsyncGenerator<QueriedRecord<Values>, void, undefined>;
   /** Takes any number of keys. Each succeeds or fails alone. */
-  batch(batch: Batch<T>, options?: GetOptions<T> & WriteOptions): Promise<BatchResults<T>>;
+  batch(batch: Batch<T>, options?: GetOptions<T> & WriteOptions & Overwrite): Promise<BatchResults<T>>;
   /** Reports every change after `since`, or fails with `CURSOR_EXPIRED`. */
   watch(options: FeedOptions): AsyncGenerator<FeedEvent, void, undefined>;
-  /** Reports changes on this member. */
+  /** Reports the changes from now on. */
   watch(options?: WatchOptions): AsyncGenerator<WatchEvent, void, undefined>;
 }
 
@@ -403,7 +414,9 @@ export interface ByteStream extends AsyncIterable<Uint8Array> {
   readonly size?: number;
 }
 
-export interface HistoryOptions extends Omit<ReadOptions, 'sloppy' | 'base' | 'allowStale'> {
+export interface HistoryOptions extends Omit<ReadOptions, 'sloppy' | 'base'> {
+  /** Accepts a history that may be stale or lacks versions, instead of failing. */
+  readonly allowPartial?: boolean | undefined;
   /** Adds the versions that are kept beyond `historyVersions`. */
   readonly withOlder?: boolean | undefined;
 }
@@ -429,7 +442,7 @@ export interface ListedValue<T> extends Pick<Entry<T>, 'context' | 'etag' | 'may
   readonly value: T;
 }
 
-export interface ConflictOptions extends RetryOptions, Pick<ListOptions, 'allowPartial' | 'onWarning'> {}
+export type ConflictOptions = RangeOptions;
 
 export interface Conflict extends Omit<ListedKey, 'storedAt'> {
   readonly bucket: string;

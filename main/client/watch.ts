@@ -3,23 +3,27 @@ import type { IncomingMessage } from 'node:http';
 import { PARTIAL_COMMENT, PARTIAL_HEADER } from '../shared/partial-watch.ts';
 import { delay } from './abort.ts';
 import type { Connection } from './connection.ts';
-import { isRingleafErrorWithCode } from './error-kinds.ts';
+import { isRingleafErrorWithCode, newError } from './error-kinds.ts';
+import type { RingleafError } from './error.ts';
 import type { FeedEvent, FeedOptions, WatchEvent } from './types.ts';
 
 const EVENT = /^event: (put|delete|conflict|resolved|dropped|cursor)\ndata: ([^\n]*)/;
 /** Limits the rate of reconnections if streams end as soon as they open. */
 const RECONNECT_MS = 100;
+const PARTIAL_MESSAGE = 'The member stores only some keys, so the watch misses changes.';
 
 export async function* streamWatchEvents(
   connection: Connection,
   bucket: string,
-  { prefix, since, allowPartial: partial, onWarning, signal: given, retryForMs = Infinity }: Partial<FeedOptions>,
+  { prefix, since, allowPartial, onWarning, signal: given, retryForMs = Infinity }: Partial<FeedOptions>,
 ): AsyncGenerator<WatchEvent | FeedEvent, void, undefined> {
   const operation = connection.begin({ signal: given, retryForMs });
   const { signal } = operation;
-  const query = { bucket, prefix, since, partial };
-  const warn = (): void =>
-    onWarning?.({ code: 'PARTIAL_WATCH', message: 'The member stores only some keys, so the watch misses changes.' });
+  const query = { bucket, prefix, since, partial: since === undefined ? undefined : allowPartial };
+  const reportPartial = (): void => {
+    if (allowPartial !== true) throw partialError();
+    onWarning?.({ code: 'PARTIAL_WATCH', message: PARTIAL_MESSAGE });
+  };
   const openWithRetries = (): Promise<IncomingMessage> => {
     let hasWarned = false;
     return operation.backoff().retry(() =>
@@ -32,7 +36,7 @@ export async function* streamWatchEvents(
           hasWarned = true;
           onWarning?.({ code: error.code, message: error.message });
         }
-        throw error;
+        throw isRingleafErrorWithCode(error, 'PARTIAL_FEED') ? partialError(error) : error;
       }),
     );
   };
@@ -40,10 +44,10 @@ export async function* streamWatchEvents(
     for (let type: 'ready' | 'missed' = 'ready'; ; type = 'missed') {
       const response = await openWithRetries();
       try {
-        if (response.headers[PARTIAL_HEADER] === 'true') warn();
+        if (response.headers[PARTIAL_HEADER] === 'true') reportPartial();
         // The new stream is open by now, so a caller that reads the keys again misses nothing.
         if (since === undefined) yield { type };
-        for await (const event of readWatchEvents(response, warn)) {
+        for await (const event of readWatchEvents(response, reportPartial)) {
           signal.throwIfAborted();
           query.since = 'cursor' in event ? event.cursor : query.since;
           yield event;
@@ -59,6 +63,15 @@ export async function* streamWatchEvents(
   } finally {
     operation.end();
   }
+}
+
+/** @param refusal The member's own error, whose advice is for HTTP. */
+function partialError(refusal?: RingleafError): RingleafError {
+  return newError(
+    'PARTIAL_FEED',
+    `${PARTIAL_MESSAGE} Set n: "all" on the bucket, or use "allowPartial: true".`,
+    refusal,
+  );
 }
 
 /** Ends when the stream ends or breaks. Contexts are left out, because they cover values that the caller has not seen. */
@@ -79,7 +92,7 @@ async function* readWatchEvents(
         yield { type, ...(key && { key }), ...(cursor && { cursor }) } as WatchEvent | FeedEvent;
       }
     }
-  } catch {
-    return;
+  } catch (error) {
+    if (isRingleafErrorWithCode(error, 'PARTIAL_FEED')) throw error;
   }
 }

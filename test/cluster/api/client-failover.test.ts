@@ -61,7 +61,7 @@ test('writes that only a killed member had stored count once when it returns', T
   const { members, restart, clientOf, proxyOf } = await setUp(t);
   const [first, second] = [await proxyOf(0), await proxyOf(1)];
   const client = await clientOf(first, second);
-  const bucket = client.bucket<number>('b', ALONE);
+  const bucket = client.session().bucket<number>('b', ALONE);
   const valuesAt = async (key: string, r: string) => {
     const headers = { accept: 'application/json' };
     const answer = await members[0].ask('GET', `/v1/buckets/b/keys/${key}?r=${r}`, { headers });
@@ -143,7 +143,7 @@ test('calls with scoped tokens leave a member that hangs', TIMEOUT, async (t) =>
     url: one.url,
     ...(await (await clientOf(one)).tokens.create(scope)),
   }));
-  const bucket = (await clientOf(...(await Promise.all(addresses)))).bucket<number>('b', ALONE);
+  const bucket = (await clientOf(...(await Promise.all(addresses)))).session().bucket<number>('b', ALONE);
   await bucket.put('k', 0, { w: 'all' });
   members[0].child.kill('SIGSTOP');
   await bucket.put('k', 1);
@@ -172,7 +172,7 @@ test('a client reads no old values from a removed member', TIMEOUT, async (t) =>
 test('a client moves on from a member that was made a reader', TIMEOUT, async (t) => {
   const { members, clientOf } = await setUp(t);
   const [admin, reader] = members;
-  const bucket = (await clientOf(reader, admin)).bucket<number>('b', ALONE);
+  const bucket = (await clientOf(reader, admin)).session().bucket<number>('b', ALONE);
   await bucket.put('k', 1, { w: 'all' });
   assert.equal((await admin.ask('PUT', '/v1/access', { body: '{"enabled":true}' })).status, 200);
   const demoted = await admin.ask('PUT', `/v1/members/${reader.memberId}/access`, { body: '{"access":"reader"}' });

@@ -103,10 +103,11 @@ export async function checkStall(member: RunningMember): Promise<void> {
 }
 
 export async function checkAdvice(client: StoreClient): Promise<void> {
-  const plain = client.bucket('advice');
-  await assert.rejects(plain.delete('k'), { code: 'CONTEXT_REQUIRED', message: /overwrite: true/ });
+  const plain = client.session().bucket('advice');
+  const advice = { code: 'CONTEXT_REQUIRED', message: /update\(\).*overwrite: true.*session\(\)/ };
+  await assert.rejects(plain.delete('k'), advice);
   await Promise.all([plain.get('k'), plain.get('k')]);
-  await assert.rejects(plain.delete('k'), { code: 'CONTEXT_REQUIRED', message: /^(?!.*update).*overwrite: true/ });
+  await assert.rejects(plain.delete('k'), advice);
   for (const value of [1, 2]) await client.session().bucket('advice').put('k', value);
   await assert.rejects(plain.get('k'), { code: 'HAS_SIBLINGS', message: /resolve.*overwrite: true/ });
 }

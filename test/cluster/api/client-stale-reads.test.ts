@@ -8,7 +8,8 @@ import { removeDir, soon, startTeam, temporaryDir, type RunningMember } from '..
 import { toArray } from './client-store.ts';
 
 const REFUSED = { code: 'QUORUM_UNREACHABLE', details: { maybeStale: true } };
-const STRICT = { allowStale: false, retryForMs: 0 };
+const ONCE = { retryForMs: 0 };
+const STRICT = { allowStale: false, ...ONCE };
 
 describe('a client of a removed member', TIMEOUT, () => {
   let dir: string;
@@ -35,8 +36,8 @@ describe('a client of a removed member', TIMEOUT, () => {
     await removeDir(dir);
   });
 
-  it('gets old values by default, and a batch marks them', async () => {
-    const bucket = client.bucket('b', { r: 'quorum' });
+  it('`allowStale: true` gets old values, and a batch marks them', async () => {
+    const bucket = client.bucket('b', { r: 'quorum', allowStale: true });
     assert.deepEqual([await bucket.get('changed'), await bucket.get('created')], ['old', undefined]);
     const { gets } = await bucket.batch({ gets: ['changed', 'deleted', 'created'] });
     assert.deepEqual(
@@ -45,9 +46,10 @@ describe('a client of a removed member', TIMEOUT, () => {
     );
   });
 
-  it('`allowStale: false` refuses a value and an absence, for a call or a bucket', async () => {
+  it('a value and an absence are refused, by default and with `allowStale: false`', async () => {
     for (const [bucket, options] of [
-      [client.bucket('b'), STRICT],
+      [client.bucket('b'), ONCE],
+      [client.bucket('b', { r: 'one' }), STRICT],
       [client.bucket('b', { ...STRICT, r: 'quorum' }), {}],
     ] as const)
       for (const key of ['changed', 'deleted', 'created']) {
@@ -63,18 +65,27 @@ describe('a client of a removed member', TIMEOUT, () => {
       }
   });
 
-  it('`allowPartial` lets `entries` miss keys, but not return stale values', async () => {
+  it('lists, queries and watches are refused, with the cause and the option', async () => {
+    const bucket = client.bucket('b', ONCE);
+    const refused = { ...REFUSED, message: /no longer in the team.*allowStale: true/ };
+    for (const list of [bucket.list, bucket.conflicts, bucket.query]) await assert.rejects(list().next(), refused);
+    for (const watch of [bucket.watch(), bucket.watch({ since: 'now' })])
+      await assert.rejects(watch.next(), { code: 'PARTIAL_FEED', message: /allowPartial: true/ });
+  });
+
+  it('`allowPartial` with `allowStale: false` lets `entries` miss keys, but not return stale values', async () => {
     const options = { ...STRICT, allowPartial: true, onWarning: () => undefined };
     assert.deepEqual(await toArray(client.bucket('b').entries({ ...options, prefix: 'created' })), []);
     await assert.rejects(client.bucket('b').entries(options).next(), REFUSED);
   });
 
-  it('a call overrides the bucket’s `allowStale`, which affects neither lists nor histories', async () => {
+  it('a call overrides the bucket’s `allowStale`', async () => {
     const codes: string[] = [];
     const bucket = client.bucket('b', { ...STRICT, onWarning: ({ code }) => codes.push(code) });
-    assert.equal(await bucket.get('changed', { allowStale: true }), 'old');
-    assert.equal((await bucket.history('deleted')).versions[0]?.value, 'old');
-    assert.deepEqual([(await toArray(bucket.list())).length, await toArray(bucket.conflicts())], [1, []]);
+    const stale = { allowStale: true };
+    assert.equal(await bucket.get('changed', stale), 'old');
+    assert.equal((await bucket.history('deleted', stale)).versions[0]?.value, 'old');
+    assert.deepEqual([(await toArray(bucket.list(stale))).length, await toArray(bucket.conflicts(stale))], [1, []]);
     assert.deepEqual(new Set(codes), new Set(['MAYBE_STALE']));
   });
 

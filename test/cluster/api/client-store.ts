@@ -17,7 +17,7 @@ export async function checkSettings(client: StoreClient): Promise<void> {
 }
 
 export async function checkHistory(client: StoreClient): Promise<void> {
-  const bucket = client.bucket<number>('past');
+  const bucket = client.session().bucket<number>('past');
   assert.deepEqual(await bucket.history('a/b'), { versions: [], partial: false });
   for (const value of [1, 2]) await bucket.put('a/b', value);
   await bucket.delete('a/b');
@@ -58,7 +58,7 @@ export async function checkEntriesAndConflicts(client: StoreClient): Promise<voi
 }
 
 export async function checkStreams(client: StoreClient): Promise<void> {
-  const files = client.bucket('streamed', { as: 'stream' });
+  const files = client.session().bucket('streamed', { as: 'stream' });
   const [large, small] = [randomBytes(1_200_000), Buffer.from('small')];
   const assertHolds = async (stream: ByteStream | undefined, bytes: Buffer): Promise<void> => {
     assert.equal(stream?.size, bytes.length);

@@ -73,8 +73,9 @@ describe('the client', TIMEOUT, () => {
   });
 
   it('JSON, text, bytes and files read back as written', async () => {
-    const [json, text] = [client.bucket('kinds'), client.bucket('kinds', { as: 'text' })];
-    const bytes = client.bucket('kinds', { as: 'bytes' });
+    const session = client.session();
+    const [json, text] = [session.bucket('kinds'), session.bucket('kinds', { as: 'text' })];
+    const bytes = session.bucket('kinds', { as: 'bytes' });
     for (const value of [null, 0, '', { a: ['ü'] }]) {
       await json.put('../a b/?#%', value);
       assert.deepEqual(await json.get('../a b/?#%'), value);
@@ -97,12 +98,13 @@ describe('the client', TIMEOUT, () => {
   });
 
   it('a put or delete replaces what the session saw, and nothing else', async () => {
-    const [mine, theirs] = [client.bucket('seen'), client.session().bucket('seen')];
+    const session = client.session();
+    const [mine, theirs] = [session.bucket('seen'), client.session().bucket('seen')];
     await theirs.put('é', 1);
     await assert.rejects(mine.delete('é'), { code: 'CONTEXT_REQUIRED' });
     assert.equal(await mine.get('e\u0301'), 1);
     await mine.put('é', 2);
-    await client.bucket('seen').put('é', 3);
+    await session.bucket('seen').put('é', 3);
     assert.deepEqual(await stored('seen', 'é'), [3]);
     await theirs.put('é', 4);
     await assert.rejects(mine.get('é'), { code: 'HAS_SIBLINGS' });
@@ -153,7 +155,7 @@ describe('the client', TIMEOUT, () => {
   });
 
   it('update merges siblings with their base and deletions, or writes nothing', async () => {
-    const [mine, theirs] = [client.bucket<string[]>('merge'), other.bucket<string[]>('merge')];
+    const [mine, theirs] = [client.session().bucket<string[]>('merge'), other.session().bucket<string[]>('merge')];
     await mine.put('k', ['base']);
     await theirs.get('k');
     await mine.put('k', ['base', 'mine']);
@@ -183,7 +185,7 @@ describe('the client', TIMEOUT, () => {
   });
 
   it('a write whose answer is lost is one version', async () => {
-    const bucket = proxied.bucket<number>('lost');
+    const bucket = proxied.session().bucket<number>('lost');
     proxy.inject('drop', 'cut', { status: 503, code: 'QUORUM_UNREACHABLE' });
     await bucket.put('k', 1);
     assert.equal(proxy.requests.length, 4);
@@ -248,12 +250,13 @@ describe('the client', TIMEOUT, () => {
     for (const value of [1, 2]) await bucket.put('a', value, { context: '' });
     for (const mark of [{ partial: { silent: [], cut: true } }, { gap: true }, { maybeStale: true }]) {
       proxy.inject((answer) => ({ ...answer, ...mark }));
-      assert.equal((await bucket.history('a')).partial, true);
+      assert.equal((await bucket.history('a', { allowPartial: true })).partial, true);
     }
     for (const list of ['entries', 'conflicts'] as const) {
       const short = (page: object) => ({ ...page, partial: [1] });
-      proxy.inject(short, short);
+      proxy.inject(short);
       await assert.rejects(bucket[list]().next(), { code: 'QUORUM_UNREACHABLE' });
+      proxy.inject(short);
       const codes: string[] = [];
       const rows = await toArray<object>(
         bucket[list]({ allowPartial: true, onWarning: ({ code }) => codes.push(code) }),
@@ -264,8 +267,8 @@ describe('the client', TIMEOUT, () => {
     await assert.rejects(bucket.entries().next(), { code: 'QUORUM_UNREACHABLE' });
   });
 
-  it('`allowStale: false` retries a marked read, and `update` does not fall back to one copy', async () => {
-    const bucket = proxied.bucket<number>('fresh', { allowStale: false });
+  it('a marked read is retried, and with `allowStale: false` `update` does not fall back to one copy', async () => {
+    const bucket = proxied.bucket<number>('fresh');
     await bucket.batch({ puts: ['a', 'b'].map((key) => ({ key, value: 1 })) });
     const marked = (answer: object) => ({ ...answer, maybeStale: true });
     proxy.inject(marked);
@@ -276,7 +279,7 @@ describe('the client', TIMEOUT, () => {
     for (const fault of [marked, { status: 503, code: 'QUORUM_UNREACHABLE' }]) {
       proxy.inject(fault);
       await assert.rejects(
-        bucket.update('a', () => 2, { fallback: true, retryForMs: 0 }),
+        bucket.update('a', () => 2, { fallback: true, allowStale: false, retryForMs: 0 }),
         { code: 'QUORUM_UNREACHABLE' },
       );
     }
@@ -301,7 +304,7 @@ describe('the client', TIMEOUT, () => {
   });
 
   it('retries wait for Retry-After, and end', async () => {
-    const bucket = proxied.bucket('retries');
+    const bucket = proxied.session().bucket('retries');
     const overloaded = { status: 429, code: 'OVERLOADED' };
     proxy.inject({ ...overloaded, retryAfter: '1' });
     await bucket.put('k', 1);
@@ -362,13 +365,14 @@ describe('the client', TIMEOUT, () => {
     );
     assert.deepEqual(await listed({ prefix: 'k100', after: 'k1007' }), ['k1008', 'k1009']);
     const partial = (page: object): object => ({ ...page, partial: [3] });
-    proxy.inject(partial, partial);
+    proxy.inject(partial);
     await assert.rejects(listed(), { code: 'QUORUM_UNREACHABLE' });
+    proxy.inject(partial);
     assert.equal((await listed({ prefix: 'k100', allowPartial: true })).length, 10);
   });
 
   it('each key of a batch has its own context, result and retry', async () => {
-    const bucket = proxied.bucket<number>('each');
+    const bucket = proxied.session().bucket<number>('each');
     await bucket.batch({ puts: ['a', 'b', 'c'].map((key) => ({ key, value: 1 })) });
     await other.bucket('each').put('c', 2);
     proxy.inject((answer) => ({ ...answer, puts: answer.puts.with(0, { status: 503, code: 'QUORUM_UNREACHABLE' }) }));
@@ -404,7 +408,7 @@ describe('the client', TIMEOUT, () => {
 
   it('a watch reports changes until it is aborted or closed', async () => {
     const [own, aborter] = [await connect({ dataDir: first.dataDir }), new AbortController()];
-    const bucket = own.bucket('watched');
+    const bucket = own.session().bucket('watched');
     const watches = [bucket.watch({ prefix: 'a', signal: aborter.signal }), bucket.watch({ prefix: 'a' })] as const;
     for (const watch of watches) assert.deepEqual((await watch.next()).value, { type: 'ready' });
     await bucket.put('b', 1);
@@ -424,7 +428,9 @@ describe('the client', TIMEOUT, () => {
     const located = await connect({ locate: () => second, retryForMs: Infinity });
     const local = await connect({ dataDir: second.dataDir, retryForMs: Infinity });
     const watch = located.bucket('restart-watch').watch();
-    const buckets = [located, local, client].map((one) => one.bucket<number>('restart', { retryForMs: Infinity }));
+    const buckets = [located, local, client].map((one) =>
+      one.session().bucket<number>('restart', { retryForMs: Infinity }),
+    );
     try {
       await watch.next();
       for (const [round, files] of [['http-token'], ['http-token', 'http-port']].entries()) {

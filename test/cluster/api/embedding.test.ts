@@ -105,7 +105,7 @@ test('an empty folder becomes a team of one on loopback, and its member leaves t
   assert.notEqual(await member.invite(), await member.invite());
   await fails(member.invite({ expiresInS: 0 }), 'BAD_REQUEST', /expiresInS/);
 
-  await Promise.all([notes.put('a', 2), member[Symbol.asyncDispose](), member.close()]);
+  await Promise.all([notes.put('a', 2, { overwrite: true }), member[Symbol.asyncDispose](), member.close()]);
   assert.throws(() => process.kill(member.pid, 0), { code: 'ESRCH' });
   assert.equal(await member.exited, undefined);
   await member.close();

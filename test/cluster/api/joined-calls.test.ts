@@ -17,7 +17,7 @@ async function setUp(t: TestContext, token = members[0]!.token) {
     proxy.stop();
   });
   proxy.inject();
-  const bucket = client.bucket('joined', { as: 'bytes' });
+  const bucket = client.session().bucket('joined', { as: 'bytes' });
   const joinedCount = () => proxy.requests.filter(({ body }) => body.includes('{"calls":')).length;
   return { proxy, client, bucket, joinedCount };
 }

@@ -83,12 +83,12 @@ describe('while the member in use is paused', { concurrency: true }, () => {
     const writing = bucket.put('written', 'v', { ifAbsent: true });
     const reads = [
       ...['r1', 'w1', 'n5', 'weak'].map((name) => client.bucket(name).get('k')),
-      ...['written', 'stale', 'refused', 'one-copy', 'hinted'].map((key) => bucket.get(key)),
+      ...['written', 'stale', 'refused', 'one-copy', 'hinted'].map((key) => bucket.get(key, { allowStale: true })),
       bucket.get('k', { r: 'one' }),
       bucket.get('k', { ownCopy: true }),
       bucket.update('updated', (value = '') => value),
       ...['stale', 'hinted'].map((key) =>
-        bucket.batch({ gets: ['k', key] }).then(({ gets: [get] }) => get?.ok && get.value),
+        bucket.batch({ gets: ['k', key] }, { allowStale: true }).then(({ gets: [get] }) => get?.ok && get.value),
       ),
     ];
     for (const key of ['x', 'y', 'z']) assert.equal(await bucket.get(key), 'b');

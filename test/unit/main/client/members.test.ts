@@ -45,9 +45,9 @@ async function bucketAt(t: TestContext, ...members: Address[]) {
 }
 
 test('https needs a trusted root', TIMEOUT, async (t) => {
-  const member = await serve(t, 'a');
-  (await connect({ ...member, ca: root.cert })).close();
-  await assert.rejects(connect(member), { code: 'NO_CONNECTION', message: /certificate/ });
+  const { url, token } = await serve(t, 'a');
+  (await connect({ url, token, ca: root.cert })).close();
+  await assert.rejects(connect({ url, token }), { code: 'NO_CONNECTION', message: /certificate/ });
 });
 
 test('connect refuses a wrong token or team among the members', TIMEOUT, async (t) => {

@@ -53,7 +53,7 @@ async function serve(t: TestContext, name: string) {
 async function bucketAt(t: TestContext, ...members: Address[]) {
   const client = await connect({ members });
   t.after(() => client.close());
-  return client.bucket('b', { as: 'text' });
+  return client.session().bucket('b', { as: 'text' });
 }
 
 test('single, joined and batched writes that meet a full disk are retried at the next member', TIMEOUT, async (t) => {

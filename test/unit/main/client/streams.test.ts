@@ -39,7 +39,7 @@ async function setUp(t: TestContext) {
   const [first, second] = [await serve(t), await serve(t)];
   const client = await connect({ members: [first, second] });
   t.after(() => client.close());
-  return { first, second, client, files: client.bucket('b', { as: 'stream' }) };
+  return { first, second, client, files: client.session().bucket('b', { as: 'stream' }) };
 }
 
 test('a download starts when it is read, and resumes at the next member', TIMEOUT, async (t) => {

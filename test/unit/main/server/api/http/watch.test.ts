@@ -11,7 +11,7 @@ import type { Dispatch } from '../../../../../../main/server/api/dispatch.ts';
 import { createWatchers } from '../../../../../../main/server/api/http/watch.ts';
 import { TIMEOUT } from '../../../../../patience.ts';
 
-test('a watch warns once that it is or has become partial, and gets no new event', TIMEOUT, async (t) => {
+test('a watch that is or becomes partial fails, or with `allowPartial` warns once', TIMEOUT, async (t) => {
   t.mock.timers.enable({ apis: ['setInterval'] });
   const handlers = new Set<(event: ApiEvent) => void>();
   let hasJoined = false;
@@ -34,16 +34,23 @@ test('a watch warns once that it is or has become partial, and gets no new event
   });
   const warnings: string[] = [];
   const open = async (name: string) => {
-    const watch = client.bucket('b').watch({ onWarning: ({ code }) => warnings.push(`${name} ${code}`) });
+    const watch = client
+      .bucket('b')
+      .watch({ allowPartial: true, onWarning: ({ code }) => warnings.push(`${name} ${code}`) });
     assert.deepEqual((await watch.next()).value, { type: 'ready' });
     return watch;
   };
 
   const early = await open('early');
+  const whole = client.bucket('b').watch();
+  await whole.next();
   hasJoined = true;
+  const refused = { code: 'PARTIAL_FEED', message: /n: "all".*allowPartial/ };
+  await assert.rejects(client.bucket('b').watch().next(), refused);
   const late = await open('late');
   t.mock.timers.tick(60_000);
   for (const handler of handlers) handler({ type: 'put', bucket: 'b', key: 'k', context: '' });
   for (const watch of [early, late]) assert.deepEqual((await watch.next()).value, { type: 'put', key: 'k' });
+  await assert.rejects(whole.next(), refused);
   assert.deepEqual(warnings, ['late PARTIAL_WATCH', 'early PARTIAL_WATCH']);
 });
