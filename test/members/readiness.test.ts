@@ -5,10 +5,10 @@ import { type Device, formTeam } from './virtual-team.ts';
 
 const statusOf = (device: Device): string => readinessOf(device.member.backend).status;
 
-/** Checks the status, and that a put and a get with the default quorums succeed only if the member is ready. */
+/** Checks the status, and that a put and a get with sloppy quorums succeed only if the member is ready. */
 async function assertStatus(device: Device, status: string): Promise<void> {
   assert.equal(statusOf(device), status);
-  const name = { bucket: 'probes', key: 'probe' };
+  const name = { bucket: 'probes', key: 'probe', sloppy: true };
   const requests = device
     .call('put', { ...name, value: 'x', encoding: 'utf8', contentType: 'text/plain' })
     .then(() => device.call('get', name));

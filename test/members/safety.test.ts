@@ -80,7 +80,7 @@ test('HH-33 after a restart, a fallback has the hints of a teammate confirmed wh
   const { engine } = ada.member.backend.activeSession;
   const keys = Array.from({ length: 100 }, (_, at) => `Note ${at}`);
   const key = keys.find((one) => engine.ownersOf(note.bucket, one).every((id) => engine.nameOf(id) !== 'ben'))!;
-  await ada.call('put', { ...note, key });
+  await ada.call('put', { ...note, key, sloppy: true });
   await becomes(team, ben, 'covered');
   for (const device of [ben, ada, cleo]) await device.stop();
   await ben.start();

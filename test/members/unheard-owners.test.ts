@@ -26,8 +26,9 @@ const bucket = 'notes';
 
 const engineOf = (device: Device) => device.member.backend.activeSession.engine;
 const isRepair = (frame: Uint8Array) => decodeMessage(frame).kind.startsWith('tree');
+/** Sloppy, so that any two devices can acknowledge any key. */
 const write = (by: Device, into: string, key: string, contentType = 'text/markdown', value = 'content') =>
-  by.call('put', { bucket: into, key, value, encoding: 'utf8', contentType });
+  by.call('put', { bucket: into, key, value, encoding: 'utf8', contentType, sloppy: true });
 
 async function addPictures(by: Device): Promise<void> {
   await by.call('beginBucket', { bucket: 'Desk' });
