@@ -42,6 +42,16 @@ async function allPages(device: Device, asked: Asked): Promise<readonly string[]
   return pages.map(keysOf);
 }
 
+test('a prefix selects the rows of every page, but not those of other queries', TIMEOUT, async (t) => {
+  const { ada } = await formTeam(t, ['ada']);
+  await put(ada, { 'a/1': { n: 4 }, 'b/1': { n: 3 }, 'b/2': { n: 2 }, 'b/3': { n: 1 }, 'c/1': { n: 0 } });
+  assert.equal((await query(ada)).records.length, 5);
+  assert.deepEqual(await allPages(ada, { prefix: 'b/', limit: 2 }), [['b/1', 'b/2'], ['b/3']]);
+  assert.deepEqual(await allPages(ada, { prefix: 'b/', limit: 2, sort: 'n' }), [['b/3', 'b/2'], ['b/1']]);
+  assert.deepEqual(keysOf(await query(ada, { prefix: 'none' })), []);
+  assert.equal((await query(ada)).records.length, 5);
+});
+
 test('bad input is refused with its name', TIMEOUT, async (t) => {
   const { ada } = await formTeam(t, ['ada']);
   const columns = [column('n', 'number'), column('old', 'text', { label: 'Former', deleted: true })];

@@ -66,7 +66,7 @@ async function setUp(t: TestContext, n: 3 | 'all') {
     async function scan(name = bucket) {
       const reader = new RowReader(engine, cache, String);
       const records: ParsedRecord[] = [];
-      for await (const group of reader.scan(name, after)) records.push(...group);
+      for await (const group of reader.scan(name, { after })) records.push(...group);
       assert.ok(cache.bytes <= bytesMax);
       for (const { row, text = '' } of records) assert.deepEqual(row?.values, JSON.parse(text));
       return records.map(({ key, text, context, siblings }) => ({ key, text, context, siblings }));

@@ -9,7 +9,7 @@ export const CONTENT_GROUPS: readonly CommandGroup[] = [
       defineCommand('query', {
         words: 'BUCKET',
         does: 'List records that match a view or formula',
-        options: ['view', 'where', 'sort', 'fields', 'limit', 'after', 'reachable'],
+        options: ['prefix', 'view', 'where', 'sort', 'fields', 'limit', 'after', 'reachable'],
         more: 'Refer to columns by field name or label.',
         examples: ["ringleaf query stock --where '[count] < 5' --sort -price"],
         load: async () => (await import('../records/query-command.ts')).queryCommand,

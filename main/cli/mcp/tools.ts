@@ -108,6 +108,7 @@ export function readingTools(bucket: v.GenericSchema<string>): readonly Tool[] {
       description: 'Filters and sorts the rows of a table. The values include computed columns.',
       input: {
         bucket,
+        prefix: v.optional(text('Only rows whose keys begin with this.')),
         view: v.optional(text('The name of a saved view.')),
         where: v.optional(text('A spreadsheet formula, such as AND([Stock] < [Minimum], [Place] = "Shelf 2").')),
         sort: v.optional(text('Columns, separated by commas. A leading "-" sorts in descending order.')),
@@ -240,7 +241,12 @@ function tool<Entries extends v.ObjectEntries>(
     ) => Promise<unknown>;
   },
 ): Tool {
-  const inputSchema = portableSchema(v.strictObject(declared.input));
+  const advice = `is an unknown argument. Remove it; the arguments are ${Object.keys(declared.input).join(', ')}`;
+  const inputSchema = portableSchema(
+    v.strictObject(declared.input, ({ expected, received, message }) =>
+      expected === 'never' ? `${received} ${advice}` : message,
+    ),
+  );
   const run = declared.run as Tool['run'];
   return {
     name,

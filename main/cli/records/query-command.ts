@@ -11,7 +11,8 @@ export async function queryCommand(call: Invocation): Promise<ExitCode> {
   const [view, where, sort, fields] = (['view', 'where', 'sort', 'fields'] as const).map((name) => call.option(name));
   const page = await readPages(call, {
     field: 'records',
-    read: (paging) => call.api.queryRecords({ bucket, view, where, sort, fields, ...paging }),
+    read: (paging) =>
+      call.api.queryRecords({ bucket, prefix: call.option('prefix'), view, where, sort, fields, ...paging }),
   });
   const { records, partial, warnings } = page;
   const { columns } = isForPeople(call) ? await call.api.columns({ bucket }) : { columns: [] };

@@ -4,6 +4,8 @@ export interface QueryCalls {
   /** Scans the bucket. Columns are named by field or by label. The pages of one query are not a snapshot. */
   queryRecords: (params: {
     readonly bucket: string;
+    /** Only the records whose keys begin with this text. */
+    readonly prefix?: string;
     /** The id or name of a saved view, which supplies filters, search words, order and fields. */
     readonly view?: string;
     /** A formula that must be true, such as `[Stock] < [Minimum]`. */

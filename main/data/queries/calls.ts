@@ -1,7 +1,7 @@
 /** The call that queries the records of a bucket. */
 import * as v from 'valibot';
 import { defineCalls, engineOf, type EngineHost } from '../../base/engine/call.ts';
-import { bucket, optional, pageLimit, text } from '../../base/formats/schemas.ts';
+import { bucket, optional, pageLimit, prefix, text } from '../../base/formats/schemas.ts';
 import type { PeopleHost } from '../people/calls.ts';
 import type { RowsHost } from '../records/row-cache.ts';
 
@@ -13,6 +13,7 @@ export const QUERY_CALLS = defineCalls<EngineHost & PeopleHost & RowsHost>()({
     needs: 'reader',
     params: v.strictObject({
       bucket,
+      prefix: optional(prefix),
       view: parameter,
       where: parameter,
       sort: parameter,
@@ -24,7 +25,15 @@ export const QUERY_CALLS = defineCalls<EngineHost & PeopleHost & RowsHost>()({
       method: 'GET',
       path: '/v1/buckets/:bucket/records',
       summary: 'Query records by a saved view or a formula',
-      query: { view: 'text', where: 'text', sort: 'text', fields: 'text', limit: 'number', after: 'text' },
+      query: {
+        prefix: 'text',
+        view: 'text',
+        where: 'text',
+        sort: 'text',
+        fields: 'text',
+        limit: 'number',
+        after: 'text',
+      },
     },
     scoped: true,
     async handle(host, params, _phone, grant, signal) {

@@ -39,7 +39,7 @@ export async function queryRecords(
   const start = isSorted ? undefined : after?.key;
   const compare = isSorted ? comparatorOf(orders) : () => -1;
   const page = new Page(limit, compare);
-  for await (const matches of selection.matches(() => reader.scan(bucket, start))) {
+  for await (const matches of selection.matches(() => reader.scan(bucket, { prefix: params.prefix, after: start }))) {
     for (const match of matches) if (!isSorted || after === undefined || compare(after, match) < 0) page.add(match);
     if (!isSorted && page.isFull && (selection.hasAllColumns || start !== undefined)) break;
   }

@@ -19,6 +19,11 @@ import type { CachedListing, ListedPage, ParsedRecord, RowCache } from '../recor
 import { readReachable, toRow } from '../records/record-rows.ts';
 import type { RecordReader } from './table-sources.ts';
 
+interface KeyRange {
+  readonly prefix?: string | undefined;
+  readonly after?: string | undefined;
+}
+
 export class RowReader implements RecordReader {
   readonly person: RecordReader['person'];
   readonly partial = new Set<number>();
@@ -46,9 +51,9 @@ export class RowReader implements RecordReader {
   }
 
   /** Yields a bucket's records in key order, a group at a time. */
-  async *scan(bucket: string, after?: string, onGap?: () => void): AsyncGenerator<readonly ParsedRecord[], void> {
+  async *scan(bucket: string, range: KeyRange = {}, onGap?: () => void): AsyncGenerator<readonly ParsedRecord[], void> {
     const giveWay = createYielder();
-    for await (const page of this.#pages(bucket, after)) {
+    for await (const page of this.#pages(bucket, range)) {
       this.offline.note(page);
       for (const partition of page.partial) this.partial.add(partition);
       if (page.partial.length > 0) onGap?.();
@@ -72,22 +77,23 @@ export class RowReader implements RecordReader {
 
   async *all(bucket: string): ReturnType<RecordReader['all']> {
     let isWhole = true;
-    for await (const rows of this.scan(bucket, undefined, () => (isWhole = false)))
+    for await (const rows of this.scan(bucket, {}, () => (isWhole = false)))
       for (const { key, row } of rows) if (row !== undefined) yield { key, json: row.text ?? '{}', values: row.values };
     if (!isWhole) yield 'incomplete';
   }
 
-  async *#pages(bucket: string, start: string | undefined): AsyncGenerator<ListedPage, void> {
+  async *#pages(bucket: string, { prefix = '', after: start }: KeyRange): AsyncGenerator<ListedPage, void> {
     const sources = { bucket, isThorough: this.#readsOne(bucket) };
     let cached: CachedListing | undefined;
     let after = start;
     do {
       this.#signal?.throwIfAborted();
       // A write that has not reached all owners fails the comparison, so the next page tries again.
-      cached ??= await this.#cache?.listing(sources, after, this.#signal);
+      // The cache confirms only whole buckets.
+      if (prefix === '') cached ??= await this.#cache?.listing(sources, after, this.#signal);
       let page = cached?.(after, KEYS_LIMIT_MAX);
       if (page === undefined) {
-        const range = { ...sources, prefix: '', limit: KEYS_LIMIT_MAX, ...(after !== undefined && { after }) };
+        const range = { ...sources, prefix, limit: KEYS_LIMIT_MAX, ...(after !== undefined && { after }) };
         const listed = await expectWithRetry(this.#engine, { kind: 'list', ...range }, 'listed');
         page = { ...listed, entries: listed.entries.map(toListedKey) };
       }
