@@ -146,11 +146,20 @@ export function latestOnly(object: KeyObject): KeyObject {
   return { context, siblings: lastOf(withoutOverruledExpiries(withoutAbandoned(siblings, [context]))) };
 }
 
-/** Whether a read would return a value. A late retry of a write that another sibling has replaced does not count. */
-export function hasLiveValue({ siblings }: KeyObject): boolean {
-  return distinctWrites(siblings).some(({ value }) => value !== undefined);
+/**
+ * The values that a read returns, without duplicates of a write and late retries of a replaced one. Derive from these
+ * whatever users see.
+ */
+export function shownValues({ siblings }: KeyObject): readonly StoredSibling[] {
+  return distinctWrites(siblings).filter(({ value }) => value !== undefined);
 }
 
+/** Whether a read would return a value. */
+export function hasLiveValue(object: KeyObject): boolean {
+  return shownValues(object).length > 0;
+}
+
+/** The stored values, including those that a read hides (`shownValues`). */
 export function liveSiblings(object: KeyObject): readonly StoredSibling[] {
   return object.siblings.filter(({ value }) => value !== undefined);
 }

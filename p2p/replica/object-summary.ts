@@ -3,7 +3,7 @@ import { MalformedError } from '../bytes/byte-reader.ts';
 import { contextToken } from '../causality/context-token.ts';
 import { isExpiry } from '../causality/sibling.ts';
 import { withoutUnmergedExpiries } from '../product/expiry.ts';
-import { hasLiveValue, latestOnly, liveSiblings } from '../causality/key-object.ts';
+import { hasLiveValue, latestOnly, shownValues } from '../causality/key-object.ts';
 import { asLastChanged } from '../product/last-change.ts';
 import { decodeObject } from '../causality/object-codec.ts';
 import { distinctWrites, writesForToken } from '../causality/replaced-writes.ts';
@@ -54,7 +54,7 @@ export function summarize(object: KeyObject, hash: Uint8Array): KeySummary {
       hash,
     });
   const writes = distinctWrites(object.siblings);
-  const live = liveSiblings({ ...object, siblings: writes });
+  const live = shownValues(object);
   return rowOf(newestWrite(writes.map(asLastChanged)), {
     live: live.length,
     siblings: live.length === 0 ? Math.min(1, writes.length) : writes.length,

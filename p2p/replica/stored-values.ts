@@ -1,8 +1,8 @@
-/** The values of a stored object, for direct readers of the local store such as search. */
-import { latestOnly, liveSiblings } from '../causality/key-object.ts';
+/** The values that a read of a stored object returns, for direct readers of the local store such as search. */
+import { latestOnly, shownValues } from '../causality/key-object.ts';
 import { asLastChanged } from '../product/last-change.ts';
 import { clockHash } from '../causality/object-codec.ts';
-import type { KeyObject } from '../causality/sibling.ts';
+import type { KeyObject, StoredSibling } from '../causality/sibling.ts';
 import type { KeyRef } from '../types.ts';
 import { decodeStored } from './object-summary.ts';
 
@@ -28,19 +28,24 @@ export interface StoredKey {
  */
 export function storedValues(bytes: Uint8Array, showsLatest: boolean): readonly StoredValue[] {
   const object = decodeStored(bytes);
-  return object === undefined ? [] : valuesOf(object, showsLatest);
+  return object === undefined ? [] : valuesOf(shownIn(object, showsLatest));
 }
 
 /** Like `storedValues`, plus the key's clock hash. Returns `undefined` for undecodable bytes. */
 export function storedKey(ref: KeyRef, bytes: Uint8Array, showsLatest: boolean): StoredKey | undefined {
   const object = decodeStored(bytes);
   if (object === undefined) return undefined;
-  const times = liveSiblings(showsLatest ? latestOnly(object) : object).map(({ writtenAt }) => writtenAt);
-  return { hash: clockHash(ref, object), values: valuesOf(object, showsLatest), storedAt: Math.max(0, ...times) };
+  const shown = shownIn(object, showsLatest);
+  const storedAt = Math.max(0, ...shown.map(({ writtenAt }) => writtenAt));
+  return { hash: clockHash(ref, object), values: valuesOf(shown), storedAt };
 }
 
-function valuesOf(object: KeyObject, showsLatest: boolean): readonly StoredValue[] {
-  return liveSiblings(showsLatest ? latestOnly(object) : object)
+function shownIn(object: KeyObject, showsLatest: boolean): readonly StoredSibling[] {
+  return shownValues(showsLatest ? latestOnly(object) : object);
+}
+
+function valuesOf(shown: readonly StoredSibling[]): readonly StoredValue[] {
+  return shown
     .map(asLastChanged)
     .flatMap(({ value, contentType, writtenBy, writtenAt }) =>
       value === undefined ? [] : [{ value, contentType, writtenBy, writtenAt }],

@@ -1075,4 +1075,9 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
     710007,
     '4 ada create shop/N.md; 5 ben separate; 6 ben edit t4; 7 ada move t4 shop/M.md; 8 cleo separate; 9 ada reuse-title shop/N.md; 10 cleo create-at-same shop/N.md; 11 ada heal; 12 ada delete t4; 13 ada empty-trash',
   ],
+  [
+    'a version that two devices moved apart, and one replaced, leaves search and reminders',
+    1,
+    '2 cleo create shop/a/N2.json; 13 cleo separate; 14 ben move-bucket shop/ yard/; 23 cleo move-bucket shop/ yard/; 26 ben assign t2 Bert',
+  ],
 ];
