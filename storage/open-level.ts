@@ -5,6 +5,7 @@
 import { existsSync, mkdirSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describeError } from './base/errors.ts';
+import { openWhenReleased } from './level/held-files.ts';
 import type { Level, LevelFactory } from './level/level.ts';
 import { keyCheckOf, saveKeyCheck } from './key-check.ts';
 import type { RowCodec } from './level/row-codec.ts';
@@ -38,9 +39,9 @@ export async function openOrArchive(
   await checks.beforeOpening();
   // If only CURRENT is missing, LevelDB would silently create an empty database.
   if (hasDataWithoutCurrent(dir)) return rebuild(dir, create, { checks, codec }, 'its CURRENT file is missing');
-  const level = create(dir);
+  let level: Level;
   try {
-    await level.open();
+    level = await openWhenReleased(dir, create);
   } catch (error) {
     const { code, message } = describeError(error);
     if (!isDamage(dir, code)) throw translateLockError(error, dir);
@@ -62,9 +63,7 @@ async function rebuild(
       addFiles: (to) => saveKeyCheck(to, keyCheckOf(dir)),
       beforeSwap: (hasGaps) => checks.rebuilt(hasGaps),
     })) ?? archiveAndRecreate(dir);
-  const level = create(dir);
-  await level.open();
-  return opened(dir, level, { archiveDir, why });
+  return opened(dir, await openWhenReleased(dir, create), { archiveDir, why });
 }
 
 /** Archives the directory and creates an empty one in its place. */
