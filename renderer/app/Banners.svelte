@@ -9,6 +9,7 @@
   import { visibleTitle } from '../../main/shared/meaning/rows.ts';
   import { visible } from '../../main/shared/visible.ts';
   import { writerOfMember, writerText } from '../client/writer.ts';
+  import { failureText } from '../client/error-text.ts';
   import { perTeam } from '../client/preconnect.ts';
   import { getApp } from '../context/app.svelte.ts';
   import { getUnsavedDrafts } from '../workspace/editor/drafts/unsaved-drafts.svelte.ts';
@@ -80,7 +81,7 @@
 {/if}
 {#if app.status?.disk.readOnly}
   <Banner tone="danger" testid="read-only" actions={openSpace}>
-    {t('readOnly', { reason: app.status.disk.readOnly })}
+    {t('readOnly', { reason: failureText(app.status.disk.readOnly) })}
   </Banner>
 {/if}
 {#if app.status?.teamAccess.enabled === true || app.isReader}

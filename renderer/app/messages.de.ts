@@ -11,7 +11,7 @@ export default {
     tryNow: 'Erneut versuchen',
     wantsToJoin: '{ $person } möchte beitreten.',
     compareWords: 'Wörter vergleichen',
-    readOnly: 'Dieses Gerät kann keine Änderungen speichern: { $reason }',
+    readOnly: 'Dieses Gerät kann keine Änderungen speichern. { $reason }',
     backups: 'Sicherungen',
     backupsDetail: 'Einstellungen',
     restoreBackup: 'Sicherung wiederherstellen…',

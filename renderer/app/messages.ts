@@ -8,7 +8,7 @@ export const t = translator('app', {
   tryNow: 'Try again',
   wantsToJoin: '{ $person } wants to join.',
   compareWords: 'Compare words',
-  readOnly: 'This device can’t save changes: { $reason }',
+  readOnly: 'This device can’t save changes. { $reason }',
   backups: 'Backups',
   backupsDetail: 'Settings',
   restoreBackup: 'Restore from backup…',

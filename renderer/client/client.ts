@@ -14,7 +14,7 @@ import type {
   ServerFrame,
 } from '../../main/contract/index.ts';
 import { withVisibleNames } from './visible-answers.ts';
-import { errorText } from './error-text.ts';
+import { asSentence, errorText } from './error-text.ts';
 import { connectionLostText } from './connection-text.ts';
 import { openConnection, type ConnectionState } from './connection.ts';
 import { deferWhilePaused } from './deferred-events.ts';
@@ -181,7 +181,8 @@ export function isChange(event: ApiEvent): event is ChangeEvent {
 
 /** A displayable message for any thrown value. */
 export function displayMessageOf(error: unknown): string {
-  if (error instanceof Error) return error.message;
+  if (error instanceof CallError) return error.message;
+  if (error instanceof Error) return asSentence(error.message);
   return t('unknownError');
 }
 

@@ -18,13 +18,36 @@ const VAGUE_CODES: ReadonlySet<ErrorCode> = new Set([
   'INTERNAL',
 ]);
 
-/** Describes an error of the member in the window's language. */
+/** The member's text for a refusing disk, with the system's error. It ends any text that contains it. */
+const DISK_REFUSAL = /the disk refuses writes(?:: .*)?$/s;
+const DISK_FULL = /ENOSPC|EDQUOT|No space left|not enough space/;
+
+/** Describes an error of the member in the window's language, in whole sentences. */
 export function errorText({ code, message, phrase }: ApiErrorBody): string {
   const plain = phrase === undefined ? invalidNameText(message) : plainText(phrase);
   if (plain !== undefined) return plain;
-  if (phrase !== undefined) return visible(withoutKeyMarks(translate(withFolderName(phrase))));
-  if (languageTag() === 'en') return visible(withoutKeyMarks(message));
-  return VAGUE_CODES.has(code) ? `${t(code)} ${visible(withoutKeyMarks(message))}` : t(code);
+  if (phrase !== undefined) return failureText(withFolderName(phrase));
+  if (languageTag() === 'en' || DISK_REFUSAL.exec(message)?.index === 0) return failureText(message);
+  return VAGUE_CODES.has(code) ? `${t(code)} ${failureText(message)}` : t(code);
+}
+
+/** Like `errorText`, for a failure that the member reports without a code. */
+export function failureText(failure: Phrase | string): string {
+  const english = typeof failure === 'string' ? failure : failure.text;
+  const text = typeof failure === 'string' || DISK_REFUSAL.exec(english)?.index === 0 ? english : translate(failure);
+  const worded = text.replace(DISK_REFUSAL, (refusal) => t(DISK_FULL.test(refusal) ? 'diskFull' : 'diskFailed'));
+  const shown = visible(withoutKeyMarks(worded));
+  // Any other phrase may begin with a name, which keeps its spelling.
+  return typeof failure === 'string' || failure.values['reason'] === english ? asSentence(shown) : withFullStop(shown);
+}
+
+/** Completes a clause that was written for programs. A leading identifier, as in "zone: …", keeps its spelling. */
+export function asSentence(text: string): string {
+  return withFullStop(text.replace(/^[a-z](?=[a-z]* )/, (first) => first.toUpperCase()));
+}
+
+function withFullStop(text: string): string {
+  return /(?:^|[.!?…]["”“]?)$/.test(text) ? text : `${text}.`;
 }
 
 /** The window's own words for the errors that the member words for programs. */

@@ -1,5 +1,6 @@
 import { languageTag } from '../../main/shared/i18n/translator.ts';
 import { CallError, displayMessageOf } from './client.ts';
+import { asSentence } from './error-text.ts';
 
 /**
  * Describes an error if the member rejected the parameter `field`, and returns `null` for any other error. The member
@@ -12,5 +13,5 @@ export function errorOfField(error: unknown, field: string): string | null {
   if (!english.startsWith(prefix)) return null;
   if (languageTag() !== 'en' || !shown.startsWith(prefix)) return shown;
   const reason = shown.slice(prefix.length);
-  return `${reason.charAt(0).toUpperCase()}${reason.slice(1)}.`;
+  return asSentence(`${reason.charAt(0).toUpperCase()}${reason.slice(1)}`);
 }

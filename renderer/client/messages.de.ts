@@ -10,6 +10,9 @@ export default {
       'Text darf höchstens 1 MB groß sein. Teilen Sie ihn auf oder fügen Sie ihn dem Ordner als Datei hinzu.',
     timedOut: 'Ringleaf hat nicht rechtzeitig geantwortet.',
     unknownError: 'Etwas ist schiefgegangen.',
+    diskFull: 'Die Festplatte ist voll. Geben Sie Speicherplatz frei.',
+    diskFailed:
+      'Schreiben auf die Festplatte fehlgeschlagen. Geben Sie Speicherplatz frei oder prüfen Sie die Festplatte auf Fehler.',
 
     BAD_REQUEST: 'Die Eingabe ist ungültig.',
     CONTEXT_MISMATCH: 'Diese Änderung gehört zu einer anderen Notiz. Öffnen Sie die Notiz erneut.',

@@ -7,6 +7,8 @@ export const t = translator('client', {
   textTooLong: 'Text can’t exceed 1 MB. Split it up or add it to the folder as a file.',
   timedOut: 'Ringleaf took too long to respond.',
   unknownError: 'Something went wrong.',
+  diskFull: 'The disk is full. Free up space.',
+  diskFailed: 'Couldn’t write to disk. Free up space or check the disk for errors.',
 
   BAD_REQUEST: 'The input isn’t valid.',
   CONTEXT_MISMATCH: 'This change belongs to another note. Open the note again.',

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The last backup and its problem, in the status panel. */
-  import { translated } from '../../../main/shared/phrases.ts';
   import { visible } from '../../../main/shared/visible.ts';
+  import { failureText } from '../../client/error-text.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
   import { relativeTime } from '../../ui/format/time.ts';
@@ -19,7 +19,7 @@
   const warning = $derived.by(() => {
     if (backup?.warning === undefined) return undefined;
     const phrase = app.status?.warningPhrases?.[app.status.warnings.indexOf(visible(backup.warning))];
-    return visible(phrase === undefined ? backup.warning : translated(phrase));
+    return failureText(phrase ?? backup.warning);
   });
 
   function showSettings(): void {

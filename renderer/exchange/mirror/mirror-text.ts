@@ -1,6 +1,6 @@
 import type { Mirror, MirrorError, MirrorQuestion } from '../../../main/contract/index.ts';
-import { translated } from '../../../main/shared/phrases.ts';
 import { visible } from '../../../main/shared/visible.ts';
+import { failureText } from '../../client/error-text.ts';
 import { visibleFolder } from '../../client/folder-names.ts';
 import { t } from './messages.ts';
 
@@ -16,7 +16,7 @@ export function mirrorStateText(mirror: Mirror): string {
 }
 
 export function mirrorErrorText({ phrase, message }: MirrorError): string {
-  return translated(phrase ?? message);
+  return failureText(phrase ?? message);
 }
 
 export function questionText(

@@ -3,9 +3,9 @@
   import { FilePen, Users } from '@lucide/svelte';
   import { onDestroy, untrack } from 'svelte';
   import type { KeyName } from '../../../../main/contract/index.ts';
-  import { translated } from '../../../../main/shared/phrases.ts';
   import { visible } from '../../../../main/shared/visible.ts';
   import { displayMessageOf } from '../../../client/client.ts';
+  import { failureText } from '../../../client/error-text.ts';
   import { writerOfMember } from '../../../client/writer.ts';
   import { writersShort } from '../../../client/writer-lists.ts';
   import { getApp } from '../../../context/app.svelte.ts';
@@ -48,7 +48,7 @@
 {#if own?.error !== undefined}
   <Banner tone="danger" testid="edit-failed">
     <strong>{t('notStored')}</strong>
-    {visible(translated(own.error.phrase ?? own.error.message))}
+    {failureText(own.error.phrase ?? own.error.message)}
     <span>{t('keptAt', { path: visible(own.path) })}</span>
     {#snippet actions()}
       {#if app.desktop.isAvailable}<Button onclick={() => launchCopy(own.path, 'show')}>{t('showCopy')}</Button>{/if}

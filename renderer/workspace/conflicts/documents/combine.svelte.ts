@@ -5,7 +5,7 @@
  */
 import { createContext, untrack } from 'svelte';
 import type { KeyName, ReadResult, Sibling } from '../../../../main/contract/index.ts';
-import { translated } from '../../../../main/shared/phrases.ts';
+import { failureText } from '../../../client/error-text.ts';
 import { hasCode } from '../../../../main/shared/reads.ts';
 import { isSameKey } from '../../../../main/shared/same-key.ts';
 import { action } from '../../../client/action.svelte.ts';
@@ -236,7 +236,7 @@ class Combine {
     const { copy, dot } = await this.#app.client.flushEdit(opened);
     const { bucket, key } = copy ?? this.#merge.name;
     const read = await this.#read({ bucket, key });
-    const failure = copy?.error && translated(copy.error.phrase ?? copy.error.message);
+    const failure = copy?.error && failureText(copy.error.phrase ?? copy.error.message);
     const unstored = copy?.state === 'saving' ? t('stillSaving') : failure;
     return { name: { bucket, key }, read, own: read.siblings.find((one) => one.dot === dot), unstored };
   }

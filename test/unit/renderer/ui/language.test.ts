@@ -69,12 +69,12 @@ test('an error is shown by its phrase, or else by its code', async (context) => 
   ];
   const personError = () => errorOfField(new CallError(invalid.code, errorText(invalid), invalid), 'person');
   const { language } = await open(context, ['en']);
-  assert.deepEqual(errors.map(errorText), ['Create a team first.', 'person: is too long', 'Something went wrong.']);
+  assert.deepEqual(errors.map(errorText), ['Create a team first.', 'person: is too long.', 'Something went wrong.']);
   assert.equal(personError(), 'Is too long.');
   await language.set('de');
   assert.deepEqual(errors.map(errorText), [
     'Dieses Gerät gehört zu keinem Team.',
-    'Die Eingabe ist ungültig. person: is too long',
+    'Die Eingabe ist ungültig. person: is too long.',
     'Etwas ist schiefgegangen.',
   ]);
   assert.equal(personError(), errorText(invalid));

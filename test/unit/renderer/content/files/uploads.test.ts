@@ -99,7 +99,7 @@ test('a failed upload shows its error and can be retried', async () => {
   assert.deepEqual(
     uploads.all.map(({ stage, error }) => [stage, error]),
     [
-      ['failed', 'the disk is full'],
+      ['failed', 'The disk is full.'],
       ['done', ''],
     ],
   );

@@ -142,7 +142,7 @@ test('copies are refetched after changes, and failures keep old results', async 
   assert.equal(world.asked, 3);
   world.error = new Error('gone');
   await tell({ type: 'put', bucket: 'b', key: 'k', context: '' });
-  assert.deepEqual([lookup.error, lookup.value === null, lookup.isLoading], ['gone', false, false]);
+  assert.deepEqual([lookup.error, lookup.value === null, lookup.isLoading], ['gone.', false, false]);
   lookup.close();
   assert.equal(handlers.size, 0);
 });

@@ -274,7 +274,7 @@ test('a failed refresh keeps the known entries', async () => {
   await settle();
   await tell();
   assert.equal(screen.entries?.length, 1);
-  assert.equal(screen.updates.error, 'not now');
+  assert.equal(screen.updates.error, 'Not now.');
   world.error = null;
   await tell();
   assert.equal(screen.updates.error, null);

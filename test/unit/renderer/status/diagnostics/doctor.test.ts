@@ -241,7 +241,7 @@ test('an invalid address is explained beside it', async () => {
   try {
     doctor.address = 'x';
     await doctor.dial();
-    assert.deepEqual([doctor.refusal, doctor.result, doctor.address], ['no address', null, 'x']);
+    assert.deepEqual([doctor.refusal, doctor.result, doctor.address], ['No address.', null, 'x']);
     doctor.address = 'desk:1';
     await doctor.dial();
     assert.deepEqual([doctor.refusal, doctor.result?.outcome, doctor.address], [null, 'refused', 'desk:1']);

@@ -217,7 +217,7 @@ test('the ring follows the members and survives failed answers', async () => {
   assert.equal(screen.ring.value?.version, 'v2');
   world.error = new Error('not now');
   await tell({ type: 'members' });
-  assert.deepEqual([screen.ring.value?.version, screen.ring.error], ['v2', 'not now']);
+  assert.deepEqual([screen.ring.value?.version, screen.ring.error], ['v2', 'Not now.']);
 });
 
 test('the last key that is looked up wins', async () => {

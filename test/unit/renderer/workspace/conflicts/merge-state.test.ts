@@ -123,7 +123,7 @@ test('undoing a saved merge restores its choices', async () => {
   await merge.save();
   api.failures = [undefined, undefined, { code: 'OVERLOADED', message: 'busy' }];
   await merge.undoSave();
-  assert.deepEqual([merge.phase, merge.error], ['saved', 'busy']);
+  assert.deepEqual([merge.phase, merge.error], ['saved', 'busy.']);
   await merge.undoSave();
   assert.deepEqual(
     [merge.phase, merge.draftLost, merge.outcome?.preview],
@@ -178,7 +178,7 @@ test('a failed save loses nothing and can be tried again', async () => {
   merge.choose(A, { take: 'base' });
   api.failures = [{ code: 'OVERLOADED', message: 'busy' }];
   await merge.save();
-  assert.deepEqual([merge.phase, merge.error, merge.touched], ['merging', 'busy', true]);
+  assert.deepEqual([merge.phase, merge.error, merge.touched], ['merging', 'busy.', true]);
   await merge.save();
   assert.equal(merge.phase, 'saved');
 });

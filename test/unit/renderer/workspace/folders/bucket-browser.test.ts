@@ -186,7 +186,7 @@ test('End gives up when loading fails', async () => {
   const browser = await open();
   world.fails = true;
   await browser.selectLast();
-  assert.deepEqual([browser.error, browser.entries.length], ['nobody answers', 200]);
+  assert.deepEqual([browser.error, browser.entries.length], ['Nobody answers.', 200]);
   world.fails = false;
   await browser.reload();
   world.holds = true;
