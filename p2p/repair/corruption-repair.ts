@@ -73,9 +73,13 @@ export class CorruptionRepair {
     });
   }
 
+  isDamaged({ id }: KeyRef): boolean {
+    return this.#damaged.has(id);
+  }
+
   /** Whether the record is damaged and this device has no peers that could have a copy. */
-  isLost({ id }: KeyRef): boolean {
-    return this.#damaged.has(id) && this.#team.peers().length === 0;
+  isLost(ref: KeyRef): boolean {
+    return this.isDamaged(ref) && this.#team.peers().length === 0;
   }
 
   /** Call when a damaged record has been rewritten or dropped. */

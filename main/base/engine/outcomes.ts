@@ -127,9 +127,12 @@ function refusalError(refusal: Refusal): ApiError {
 }
 
 function unreachable(refusal: Extract<Refusal, { kind: 'unreachable' }>): ApiError {
-  const { needed, acks, durable, removable } = refusal;
+  const { needed, acks, durable, removable, isDamaged } = refusal;
   const counts = { needed: String(needed), acks: String(acks), durable: String(durable) };
-  const message = t.phrase(durable > 0 ? 'tooFewAnswersButStored' : 'tooFewAnswers', counts);
+  const message = t.phrase(
+    durable > 0 ? 'tooFewAnswersButStored' : isDamaged ? 'recordDamaged' : 'tooFewAnswers',
+    counts,
+  );
   const advice = removable ? [t.phrase('removeIfLost', { names: nameList(removable), count: removable.length })] : [];
   return new ApiError('QUORUM_UNREACHABLE', sentences(message, ...advice), unreachableFacts(refusal));
 }

@@ -131,6 +131,8 @@ export default {
   }`,
     noTeam: 'Dieses Gerät ist noch in keinem Team. Gründen Sie eines oder treten Sie mit einer Einladung bei.',
     tooFewAnswers: 'Es haben zu wenige Geräte geantwortet: { $acks } von { $needed }.',
+    recordDamaged:
+      'Dieser Eintrag ist auf diesem Gerät beschädigt, und es sind zu wenige andere Kopien erreichbar: { $acks } von { $needed }. Schalten Sie ein anderes Gerät mit einer Kopie ein, oder stellen Sie den Eintrag aus einer Sicherung wieder her.',
     tooFewAnswersButStored:
       'Es haben zu wenige Geräte geantwortet: { $acks } von { $needed }. Die Änderung bleibt vielleicht erhalten (gespeicherte Kopien: { $durable }).',
     removeIfLost: `{ $count ->

@@ -106,6 +106,8 @@ export const t = translator('memberErrors', {
   tooLarge: 'The { $kind } must be at most { $max } bytes.',
   noTeam: 'This device isn’t in a team yet. Create one or join with an invite.',
   tooFewAnswers: 'Not enough devices responded ({ $acks } of { $needed } needed).',
+  recordDamaged:
+    'This record is damaged on this device, and not enough other copies are available ({ $acks } of { $needed } needed). Bring another device with a copy online, or restore the record from a backup.',
   tooFewAnswersButStored:
     'Not enough devices responded ({ $acks } of { $needed } needed). The change may still take effect (copies saved: { $durable }).',
   removeIfLost: `{ $count ->
