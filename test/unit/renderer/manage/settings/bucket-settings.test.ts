@@ -156,13 +156,13 @@ test('a failed save keeps the change and can be repeated', async () => {
   const { form, world } = setUp();
   world.error = new Error('not now');
   await form.show('a');
-  assert.deepEqual([form.draft, form.error], [null, 'not now']);
+  assert.deepEqual([form.draft, form.error], [null, 'Not now.']);
   world.error = null;
   await form.refresh();
   form.change({ sloppy: true });
   world.error = new Error('disk full');
   await form.save();
-  assert.deepEqual([form.error, form.changes, form.saving], ['disk full', { sloppy: true }, false]);
+  assert.deepEqual([form.error, form.changes, form.saving], ['Disk full.', { sloppy: true }, false]);
   world.error = null;
   await form.refresh();
   assert.deepEqual([form.error, form.changes], [null, { sloppy: true }]);
