@@ -7,8 +7,7 @@ import { formatMemberNames } from '../output/absent.ts';
 import { checkVersion } from '../connection/member-client.ts';
 import { CliError, type ExitCode } from '../exit-codes.ts';
 import type { Invocation } from '../invocation.ts';
-import { shellWord } from '../../base/formats/shell-word.ts';
-import { show as printable, showName, formatTerminalTable } from '../output/table.ts';
+import { showName, formatTerminalTable } from '../output/table.ts';
 
 export async function status(call: Invocation): Promise<ExitCode> {
   const now = await call.api.status({});
