@@ -7,6 +7,7 @@ import { mkdtemp, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import WebSocket from 'ws';
+import { CALL_BYTES_MAX } from '../../../main/server/api/calls.ts';
 import { issueCertificate, saveCertificate, testAuthority } from '../../certificates.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { zipOf } from '../../unit/main/exchange/imports/archives.ts';
@@ -372,7 +373,7 @@ test('responses fit the document: search, links and moves', TIMEOUT, async () =>
   await send('POST /v1/buckets/changed/changes', { body: { records: [{ key: 'a', create: '{}' }] } });
   await send(`GET /v1/jobs/${deletion.id}`);
   await send('GET /v1/jobs');
-  await send('POST /v1/move', { body: { from: place('x'.repeat(70_000)), to: place('y') }, status: 413 });
+  await send('POST /v1/move', { body: { from: place('x'.repeat(CALL_BYTES_MAX)), to: place('y') }, status: 413 });
 });
 
 test('responses fit the document: mirrors', TIMEOUT, async () => {

@@ -186,7 +186,7 @@ test('an import refuses --context', async () => {
   await withMember(answer, async (dir) => {
     const { code, err } = await run(dir, 'import', 'plan.jsonl', '--context', 'seen');
     assert.equal(code, 1);
-    assert.match(err, /"import" doesn't support --context; nothing was done/);
+    assert.match(err, /"import" doesn't support --context, so nothing was done/);
   });
   assert.deepEqual(writes, []);
 });
@@ -220,7 +220,7 @@ test('changing a file’s type keeps its parts', async () => {
       (await run(dir, 'resolve', 'b', 'k', '--take', 'a:1', '--context', 'c', '--type', 'image/png')).code,
       0,
     );
-    assert.equal((await run(dir, 'restore', 'b', 'k', 'a:1', '--context', 'c', '--type', 'image/png')).code, 0);
+    assert.equal((await run(dir, 'restore', 'b', 'k', 'a:1', '--context', 'c')).code, 0);
     assert.deepEqual(
       [(await run(dir, 'resolve', 'b', 'k', 'new', '--take', 'a:1')).code, writes.length],
       [1, 2],
