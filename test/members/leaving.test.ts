@@ -54,6 +54,7 @@ test('TR-34 a future owner that missed the leave fetches before it answers reads
   const { ownership } = cleo.member.backend.activeSession.membership;
   const key = Array.from({ length: 50 }, (_, index) => `k${index}`).find((one) => !ownership.owns(bucket, one))!;
   const read = () => cleo.call('get', { bucket, key, r: 2, sloppy: false });
+  await dan.call('setBucket', { bucket, sloppy: true });
   for (const device of [ben, cleo]) await device.stop();
   const bytes = randomBytes(8_000_000);
   const manifest = await storeLargeFile(team, dan, { bucket, key: 'site.zip' }, bytes);

@@ -23,7 +23,8 @@ async function goOnline(t: TestContext, others: readonly ('cleo' | 'dan' | 'eve'
     return (await ada.call('put', { ...note(key), ...content, ...(context !== undefined && { context }) })).context;
   };
   const listed = async () => (await ada.call('unsyncedChanges', {})).changes.map(({ kind, key }) => `${kind} ${key}`);
-  for (const bucket of ['notes', 'stock']) await ada.call('setBucket', { bucket, r: 1, w: 1, merging: 'auto' });
+  for (const bucket of ['notes', 'stock'])
+    await ada.call('setBucket', { bucket, r: 1, w: 1, sloppy: true, merging: 'auto' });
   await ada.call('setColumns', { bucket: 'stock', columns: COLUMNS });
   const row = { bucket: 'stock', key: 'Bell', contentType: 'application/json', encoding: 'utf8' } as const;
   await ada.call('put', { ...row, value: '{"left":1}' });

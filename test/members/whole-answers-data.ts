@@ -69,6 +69,8 @@ export async function writeSample(team: VirtualTeam, writer: Device) {
   for (const deletion of deleted) await writer.call('delete', deletion);
 
   const bucket = 'stock';
+  // Columns would give a bucket without settings a copy on every device.
+  await writer.call('setBucket', { bucket, n: 3 });
   await writer.call('setFolderTitle', { bucket, title: 'Tools' });
   await writer.call('setTeamTitle', { title: 'Joinery' });
   await writer.call('setColumns', {
