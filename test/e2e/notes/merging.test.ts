@@ -28,8 +28,9 @@ async function openMerge(apart: Apart): Promise<OpenWindow> {
   return opened;
 }
 
-/** Declares the field `count` as a count, so that a merge offers its sum. */
+/** Declares the field `count` as a count, so that a merge offers its sum. The bucket leaves merging to people. */
 async function declareCount(bucket: string): Promise<void> {
+  await answered(() => first().ask('PUT', `/v1/buckets/${bucket}`, { body: '{"merging":"people"}' }));
   const body = JSON.stringify({ columns: [{ field: 'count', label: 'count', kind: 'count' }] });
   await answered(() =>
     first().ask('PUT', `/v1/buckets/${bucket}/columns`, { headers: { 'content-type': JSON_TYPE }, body }),
