@@ -190,10 +190,7 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
         if (!Buffer.isBuffer(body)) return sendJson(response, 200, { ...body, ...warnings });
         refuseForm(options.contentType);
         refuseOneLine(options.contentType, body);
-        if (prefix !== undefined && prefix !== '')
-          throw new ApiError('BAD_REQUEST', 'prefix: the rows of a spreadsheet name their own keys. Remove it.');
-        if (codePage !== undefined)
-          throw new ApiError('BAD_REQUEST', 'codePage: only for archives. Name the charset of a text in Content-Type.');
+        refuseArchiveParameters(given);
         const ports = { engine, rows: dispatch.session().rows, runner: dispatch.session().sheets };
         const report = await importNow(ports, body, typeof name === 'string' ? name : '', {
           ...options,
@@ -276,6 +273,13 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
       },
     },
   ];
+}
+
+function refuseArchiveParameters({ prefix = '', codePage }: Readonly<Record<string, unknown>>): void {
+  if (prefix !== '')
+    throw new ApiError('BAD_REQUEST', 'prefix: the rows of a spreadsheet name their own keys. Remove it.');
+  if (codePage !== undefined)
+    throw new ApiError('BAD_REQUEST', 'codePage: only for archives. Name the charset of a text in Content-Type.');
 }
 
 function setWarningHeaders(response: ServerResponse, table: ExportedTable, formulaRisks: number): void {
