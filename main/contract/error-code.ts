@@ -56,7 +56,7 @@ export interface ApiErrorBody {
   readonly away?: readonly string[];
   /** With `maybeStale`: how many devices own the key. */
   readonly owners?: number;
-  /** With `maybeStale`: the cause is a sloppy quorum. */
+  /** With `maybeStale`: the bucket allows sloppy quorums. */
   readonly sloppy?: true;
   /** With `NOT_FOUND` for a deleted key, or `PRECONDITION_FAILED` for `widen`: the context for writing the key again. */
   readonly context?: string;

@@ -3,7 +3,7 @@ import type { HistoryResult, MemberInfo, QueryWarning } from '../contract/index.
 
 const NAMED_MAX = 5;
 const SLOPPY_STEP =
-  ' The bucket allows sloppy quorums. To read it while other devices are offline, set "sloppy: false" in its settings.';
+  ' The bucket allows sloppy quorums. Its reads need fewer devices online if you set "sloppy: false" in its settings.';
 
 /** The fields by which the member marks an answer, or a `NOT_FOUND` error. */
 export interface ReadMarks {
@@ -38,26 +38,33 @@ export interface ReadGap {
   readonly devices: readonly string[];
   /** Present if the cause is not an offline device, so that a retry does not help. */
   readonly reason?: string;
-  /** A strict bucket would have answered. */
+  /** The bucket allows sloppy quorums. */
   readonly isSloppy?: true;
 }
 
 /** Returns the gap that makes the read fail, or `undefined` if the answer is whole or the options accept it. */
 export function refusedGap(marks: ReadMarks, options: GapOptions): ReadGap | undefined {
-  const { partial = [], away = [], warnings = [] } = marks;
+  const { partial = [], away = [] } = marks;
   const history = partial !== true && 'silent' in partial ? partial : undefined;
   const devices = [...new Set([...away, ...(history?.silent ?? [])])];
-  const warns = (code: QueryWarning['code']): boolean => warnings.some((warning) => warning.code === code);
-  if (options.allowPartial !== true) {
-    const reason = marks.omitted ?? warnings.find((warning) => warning.omits)?.message;
-    if (reason !== undefined) return { kind: 'partial', devices, reason };
-    if (history?.cut === true) return { kind: 'partial', devices, reason: 'Some earlier versions are missing.' };
-    if (partial === true || ('length' in partial && partial.length > 0) || warns('UNREADABLE'))
-      return { kind: 'partial', devices };
-  }
-  const isStale = marks.maybeStale === true || marks.gap === true || devices.length > 0 || warns('MAYBE_STALE');
+  const omission = options.allowPartial === true ? undefined : omissionIn(marks, history?.cut === true);
+  if (omission !== undefined) return { kind: 'partial', devices, ...omission };
+  const isStale = marks.maybeStale === true || marks.gap === true || devices.length > 0 || warns(marks, 'MAYBE_STALE');
   if (!isStale || acceptsStale(options, marks.owners)) return undefined;
   return { kind: 'stale', devices, ...(marks.sloppy === true && { isSloppy: true }) };
+}
+
+function omissionIn(marks: ReadMarks, isHistoryCut: boolean): Pick<ReadGap, 'reason'> | undefined {
+  const { partial = [], warnings = [] } = marks;
+  const reason = marks.omitted ?? warnings.find((warning) => warning.omits)?.message;
+  if (reason !== undefined) return { reason };
+  if (isHistoryCut) return { reason: 'Some earlier versions are missing.' };
+  const lacksOwners = partial === true || ('length' in partial && partial.length > 0);
+  return lacksOwners || warns(marks, 'UNREADABLE') ? {} : undefined;
+}
+
+function warns({ warnings = [] }: ReadMarks, code: QueryWarning['code']): boolean {
+  return warnings.some((warning) => warning.code === code);
 }
 
 /** @param owners The number of the key's owners. Without it, only a quorum of one counts as less than a majority. */
@@ -81,7 +88,8 @@ export function describeGap(
   if (reason !== undefined) return `The result is incomplete. ${reason} Use ${option} to accept it.`;
   const offline = members.filter(({ status, liveness }) => liveness !== 'alive' && !hasDeparted(status));
   const ids = devices.length > 0 ? devices : offline.map(({ memberId }) => memberId);
-  const names = ids.slice(0, NAMED_MAX).map((id) => members.find(({ memberId }) => memberId === id)?.name ?? id);
+  const nameOf = (id: string): string => members.find(({ memberId }) => memberId === id)?.name ?? id;
+  const names = ids.map(nameOf).sort().slice(0, NAMED_MAX);
   const more = ids.length > NAMED_MAX ? ` and ${ids.length - NAMED_MAX} more` : '';
   const cause = members.some(({ self, status }) => self && hasDeparted(status))
     ? 'this device is no longer in the team. Use another member'

@@ -95,6 +95,19 @@ test('devices that stop while apart from the others still mark a folder', TIMEOU
   await assert.rejects(ben.call('get', { bucket: 'stock', key: 'drill' }), { code: 'QUORUM_UNREACHABLE' });
 });
 
+test('each marked get of a sloppy bucket says that it is sloppy', TIMEOUT, async (t) => {
+  const { team, ada, dan, eve, online } = await office(t);
+  const keys = Array.from({ length: 30 }, (_, index) => `cart-${index}`);
+  await ada.call('setBucket', { bucket: 'carts', sloppy: true });
+  for (const key of keys) await team.until(() => ada.call('put', { bucket: 'carts', key, ...RECORD, w: 'all' }));
+  for (const device of [dan, eve]) await device.stop();
+  await online(3);
+  for (const key of keys) {
+    const { maybeStale, sloppy } = await ada.call('get', { bucket: 'carts', key });
+    assert.deepEqual([maybeStale, sloppy], [true, true], key);
+  }
+});
+
 test('every read of a removed device is marked', TIMEOUT, async (t) => {
   const { team, ada, eve } = await office(t);
   await ada.call('removeMember', { member: (await eve.call('status', {})).memberId });

@@ -14,7 +14,7 @@ export async function memberNames(call: Invocation): Promise<(id: string) => str
 
 /** @param members Ids. */
 export async function formatMemberNames(call: Invocation, members: readonly string[]): Promise<string> {
-  const names = members.map(await memberNames(call));
+  const names = members.map(await memberNames(call)).toSorted();
   const more = names.length - NAMED_MAX;
   return names.slice(0, NAMED_MAX).join(', ') + (more > 0 ? ` and ${more} more` : '');
 }

@@ -288,7 +288,7 @@ export interface ReadResult {
   readonly owners?: number;
   /** The read has its quorum, and has `maybeStale` only because the key is changing owners. */
   readonly ownersChanging?: true;
-  /** The read has its quorum, and has `maybeStale` only because the devices in `away` may hold a sloppy write. */
+  /** With `maybeStale`: the bucket allows sloppy quorums, so any device may hold a write. */
   readonly sloppy?: true;
 }
 

@@ -85,7 +85,11 @@ async function withMovements(ports: MovePorts, name: KeyName, read: ReadOutcome)
 
 /** Converts a read, and adds where the key's note went. A log that cannot be read does not fail the read. */
 export async function withMoves(engine: Engine, params: Params<'get'>, read: CountedRead): Promise<ReadResult> {
-  const result = withOwners(engine, params.bucket, toReadResult(read, whoIn(engine)));
+  const result = withOwners(
+    engine,
+    params.bucket,
+    withSloppyMark(engine, params.bucket, toReadResult(read, whoIn(engine))),
+  );
   if (!read.siblings.some((one) => isDeparture(one) || hasQuestions(one.past))) return result;
   const ports = movePortsOf(openKeys(engine, { timeoutMs: params.timeoutMs }));
   const name = { bucket: params.bucket, key: params.key };
@@ -93,6 +97,13 @@ export async function withMoves(engine: Engine, params: Params<'get'>, read: Cou
     [movedTo, findRivalMoveTarget].map((find) => find(ports, name, read).catch(() => undefined)),
   );
   return { ...result, ...(to && { movedTo: to }), ...(otherTitle && { otherTitle }) };
+}
+
+/** A bucket that every device stores has no fallbacks, so its setting has no effect. */
+function withSloppyMark(engine: Engine, bucket: string, result: ReadResult): ReadResult {
+  if (result.away === undefined) return result;
+  const { sloppy, n } = engine.bucketSettings(bucket);
+  return sloppy && n !== 'all' ? { ...result, sloppy } : result;
 }
 
 /** Converts a stored read to what a client's get returns. */

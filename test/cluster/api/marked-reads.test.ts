@@ -97,7 +97,7 @@ test("with two devices off, a program's bucket fails unless an option accepts th
   for (const words of [...readsOf('program'), ...exports]) {
     const { code, out, err } = await ringleaf(...words);
     assert.equal(code, 4, words.join(' '));
-    assert.match(err, /couldn't reach m[45], m[45]\..*--reachable/);
+    assert.match(err, /couldn't reach m4, m5\..*--reachable/);
     assert.doesNotMatch(out, /bolt|row-0/);
   }
   assert.deepEqual([readFileSync(file, 'utf8'), existsSync(files)], ['earlier', false]);
@@ -124,7 +124,7 @@ test("an assistant's marked read fails unless it passes allowStale", TIMEOUT, as
   for (const [tool, input] of Object.entries({ read: { key: 'row-1' }, list: {}, query: {} })) {
     const { isError, text } = await assistant.attempt(tool, { bucket: 'program', ...input });
     assert.equal(isError, true, tool);
-    assert.match(text, /QUORUM_UNREACHABLE.*couldn't reach m[45], m[45]\..*allowStale: true/);
+    assert.match(text, /QUORUM_UNREACHABLE.*couldn't reach m4, m5\..*allowStale: true/);
     await assistant.use(tool, { bucket: 'program', ...input, allowStale: true });
     await assistant.use(tool, { bucket: 'folder', ...input });
   }
