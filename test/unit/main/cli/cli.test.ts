@@ -696,7 +696,7 @@ test('a command with an extra argument does nothing', async () => {
       assert.equal((await run(dir, 'ls', 'notes', 'May', '--json')).code, 0);
     },
   );
-  assert.deepEqual(asked, ['/v1/buckets/notes/keys?prefix=May']);
+  assert.deepEqual(asked, ['/v1/buckets/notes/keys?prefix=May&limit=1000']);
 });
 
 test('a command accepts the options of quorum and time, and refuses others', async () => {
@@ -887,14 +887,14 @@ test('a human-readable list fills its page', async () => {
       asked.push(request.url);
     },
     async (dir) => {
-      const { out } = await run(dir, 'ls', 'b', '--limit', '5');
-      assert.match(out, /^key .*\nx .*\nx⟨U\+0020⟩ .*\n2 partitions/);
-      assert.deepEqual(JSON.parse((await run(dir, 'ls', 'b', '--json')).out), pages[0]);
+      const { out } = await run(dir, 'ls', 'b', '--limit', '5', '--reachable');
+      assert.match(out, /^key .*\nx .*\nx⟨U\+0020⟩ .*\n$/);
+      assert.deepEqual(JSON.parse((await run(dir, 'ls', 'b', '--limit', '5', '--reachable', '--json')).out), pages[0]);
     },
   );
   assert.deepEqual(
     asked,
-    ['?limit=5', '?after=m&limit=4', '?after=n&limit=4', ''].map((query) => `/v1/buckets/b/keys${query}`),
+    ['?limit=5', '?after=m&limit=4', '?after=n&limit=4', '?limit=5'].map((query) => `/v1/buckets/b/keys${query}`),
   );
 });
 
