@@ -167,7 +167,7 @@ export interface ReadReplies {
   readonly hasPeerReply: boolean;
   /** A replica refused: it is not an owner, has yet to fetch the key, or cannot read it. */
   readonly hasRefusal: boolean;
-  /** R is 1, and this device's store may answer although it has yet to fetch the key. */
+  /** R is 1, and the copies at hand may answer although their stores have yet to fetch the key. */
   readonly isLocalEnough: boolean;
 }
 

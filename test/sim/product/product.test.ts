@@ -59,4 +59,4 @@ test('seeds keep every law while people type in disputed notes', () =>
   checkPlans(plansOf([1, 4, 5, 6], { mix: 'typing' })));
 
 // @tier full
-test('seeds keep every law with 8 of 12 devices off', () => checkPlans(plansOf([1, 2, 3], { evening: true })));
+test('seeds keep every law with 8 of 12 devices off', () => checkPlans(plansOf([1, 2, 3, 4], { evening: true })));
