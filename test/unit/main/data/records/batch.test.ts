@@ -159,7 +159,13 @@ function scripted(answer: (command: Command) => Outcome) {
     commands.push(command);
     return Promise.resolve(answer(command));
   };
-  const engine = { clock: systemClock, execute, nameOf: () => '', personOf: () => undefined } as unknown as Engine;
+  const engine = {
+    clock: systemClock,
+    execute,
+    bucketSettings: () => ({ n: 3 }),
+    nameOf: () => '',
+    personOf: () => undefined,
+  } as unknown as Engine;
   return { host: { engine: () => engine, session: {} } as WriteHost, commands };
 }
 
