@@ -10,7 +10,7 @@ import type { FeedEvent, FeedOptions, WatchEvent } from './types.ts';
 const EVENT = /^event: (put|delete|conflict|resolved|dropped|cursor)\ndata: ([^\n]*)/;
 /** Limits the rate of reconnections if streams end as soon as they open. */
 const RECONNECT_MS = 100;
-const PARTIAL_MESSAGE = 'The member stores only some keys, so the watch misses changes.';
+const PARTIAL_MESSAGE = 'The member stores only some keys, or has left the team, so the watch misses changes.';
 
 export async function* streamWatchEvents(
   connection: Connection,

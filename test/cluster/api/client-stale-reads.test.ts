@@ -65,10 +65,11 @@ describe('a client of a removed member', TIMEOUT, () => {
       }
   });
 
-  it('lists, queries and watches are refused, with the cause and the option', async () => {
+  it('lists, queries, histories and watches are refused, with the cause and the option', async () => {
     const bucket = client.bucket('b', ONCE);
     const refused = { ...REFUSED, message: /no longer in the team.*allowStale: true/ };
     for (const list of [bucket.list, bucket.conflicts, bucket.query]) await assert.rejects(list().next(), refused);
+    await assert.rejects(bucket.history('changed'), refused);
     for (const watch of [bucket.watch(), bucket.watch({ since: 'now' })])
       await assert.rejects(watch.next(), { code: 'PARTIAL_FEED', message: /allowPartial: true/ });
   });

@@ -204,7 +204,10 @@ test('HTTP, the client and the command line agree', TIMEOUT, async (t) => {
   const client = await connect({ url: member.url, token: member.token });
   t.after(() => client.close());
   const asked = { where, sort: ['-Minimum, at least', 'key'], fields: ['Stock'], limit: 5 };
-  assert.deepEqual(await Readable.from(client.bucket('Stock').query(asked)).toArray(), page.records);
+  // Some rows have text for a number, so the formula drops them.
+  await assert.rejects(client.bucket('Stock').query(asked).next(), { code: 'PARTIAL_RESULT' });
+  const accepted = client.bucket('Stock').query({ ...asked, allowPartial: true });
+  assert.deepEqual(await Readable.from(accepted).toArray(), page.records);
   const [bare] = await Readable.from(client.bucket('Stock').query({ fields: [], limit: 1 })).toArray();
   assert.deepEqual(bare?.values, {});
   const unsorted = await Readable.from(client.bucket('Stock').query({ sort: [], limit: 2 })).toArray();
@@ -220,6 +223,7 @@ test('HTTP, the client and the command line agree', TIMEOUT, async (t) => {
     'Stock',
     '--limit',
     '5',
+    '--reachable',
   );
   const lines = stdout.split('\n').map((line) => line.split(/ {2,}/));
   assert.deepEqual(lines.slice(0, 6), [

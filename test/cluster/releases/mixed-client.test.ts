@@ -46,6 +46,21 @@ test('the release’s member passes the version check, also with a scoped token'
   }
 });
 
+test('at the release’s member, concurrent updates all count, and a query obeys `prefix`', TIMEOUT, async (t) => {
+  const { dataDir } = await found(t, join(await provideRelease(RELEASE), 'main/ringleaf.js'));
+  const take = async (): Promise<void> => {
+    await using client = await connect({ dataDir });
+    const stock = client.bucket<{ left: number }>('stock');
+    for (let count = 0; count < 10; count += 1)
+      await stock.update('bolt', ({ left } = { left: 100 }) => ({ left: left - 1 }));
+  };
+  await Promise.all([take(), take(), take()]);
+  await using client = await connect({ dataDir });
+  await client.bucket('stock').put('anchor', {});
+  const { value } = await client.bucket('stock').query({ prefix: 'b' }).next();
+  assert.partialDeepStrictEqual(value, { key: 'bolt', values: { left: 70 }, siblings: 1 });
+});
+
 test('the WebSocket connects the release’s client to this member, and the reverse', TIMEOUT, async (t) => {
   const root = await provideRelease(RELEASE);
   const released = (await import(pathToFileURL(join(root, 'main/client/index.ts')).href)) as {

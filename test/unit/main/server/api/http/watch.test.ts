@@ -17,6 +17,7 @@ test('a watch that is or becomes partial fails, or with `allowPartial` warns onc
   let hasJoined = false;
   const watchers = createWatchers({
     onEvent: (handler: (event: ApiEvent) => void) => (handlers.add(handler), () => handlers.delete(handler)),
+    engine: () => ({ standing: () => ({ status: 'up' }) }),
     session() {
       if (!hasJoined) throw noTeam();
       return { feed: { findPartialBucket: () => 'b' } };
