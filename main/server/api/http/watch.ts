@@ -1,6 +1,7 @@
 /** Sends server-sent events to watchers. A watcher that stops reading is disconnected. */
 import type { ServerResponse } from 'node:http';
 import { isInternalBucket } from '../../../../p2p/buckets.ts';
+import { isRemoved } from '../../../base/engine/access.ts';
 import type { Grant } from '../../../base/engine/grant.ts';
 import { internalBucket } from '../../../base/formats/internal-buckets.ts';
 import { ApiError } from '../../../contract/api-error.ts';
@@ -69,7 +70,11 @@ export function createWatchers(dispatch: Dispatch): Watchers {
       warned.add(response);
       write(response, `${PARTIAL_COMMENT}\n\n`);
     }
-    for (const stream of streams.values()) stream.heartbeat();
+    for (const [response, stream] of streams) {
+      // The client reconnects, and then gets the header.
+      if (!warned.has(response) && missesChanges(dispatch)) response.end();
+      stream.heartbeat();
+    }
   }, HEARTBEAT_MS);
   heartbeat.unref();
 
@@ -85,7 +90,7 @@ export function createWatchers(dispatch: Dispatch): Watchers {
       const { feed } = dispatch.session();
       // The whole first page is checked, so that the error that ended a stream refuses the next one.
       const first = await feed.page({ ...query, since }, grant);
-      open(response);
+      open(response, missesChanges(dispatch));
       const stream = new FeedStream(response);
       const unsubscribe = feed.onChange(() => stream.wake());
       // The feed ends with its session. The client then reconnects to the next one.
@@ -107,9 +112,11 @@ export function createWatchers(dispatch: Dispatch): Watchers {
   };
 }
 
-function missesChanges(dispatch: Dispatch, { bucket, grant }: WatchFilter): boolean {
+/** A removed member receives no further changes. @param filter Omitted for the feed, which checks its own keys. */
+function missesChanges(dispatch: Dispatch, filter?: WatchFilter): boolean {
   try {
-    return dispatch.session().feed.findPartialBucket(bucket, grant) !== undefined;
+    if (isRemoved(dispatch.engine())) return true;
+    return filter !== undefined && dispatch.session().feed.findPartialBucket(filter.bucket, filter.grant) !== undefined;
   } catch (error) {
     // A watch is also open while the member has no team.
     if (error instanceof ApiError) return false;
