@@ -22,6 +22,7 @@ import { SAVED_DELIVERIES } from './deliveries.ts';
 import { decodeTransferState, encodeTransferState } from './pending-transfers-codec.ts';
 import type { PendingTransfer, PlacementSnapshot } from './pending-transfers.ts';
 import type { ProvisionalPartitions } from './provisional-partitions.ts';
+import { hasMovedMember } from './ring-confirmations.ts';
 import { allPartitions } from './store-check.ts';
 
 export const EARLIER_RINGS_ROW = 'ownership/earlier-rings/1';
@@ -83,7 +84,26 @@ export class EarlierRings {
     this.#recent = [...this.#recent.filter((member) => !changed.has(member)), ...changed].slice(-CHANGES_MAX);
     if (changed.size > 0) this.#informed.clear();
     const isSame = changed.size === 0 && before.pending.version === pendingPlacement.version;
-    this.provisional.add(isSame || this.#recent.length === 0 ? [] : this.#transfersSince(before));
+    const transfers = isSame || this.#recent.length === 0 ? [] : this.#transfersSince(before);
+    this.provisional.add([...transfers, ...this.afterMove(before.current)]);
+  }
+
+  /**
+   * A member record shows only the latest weight and zone, so a new owner may have missed the previous ring. Its owners
+   * therefore become provisional in each partition that gains an owner.
+   */
+  afterMove(previous: Placement): readonly PendingTransfer[] {
+    const team = this.#team;
+    if (previous.version === team.placement.version || !hasMovedMember(team, previous)) return [];
+    return team.classes().map((scope) => {
+      const ownersIn = (ring: Placement, partition: PartitionId): readonly MemberId[] =>
+        ring.preferenceList(partition, toCopiesSetting(scope)).primaries;
+      const partitions = allPartitions(team).filter((partition) => {
+        const earlier = ownersIn(previous, partition);
+        return earlier.includes(team.self) && !isSubset(ownersIn(team.placement, partition), earlier);
+      });
+      return { scope, source: previous, sourceClass: scope.n, partitions: new Set(partitions) };
+    });
   }
 
   /** Records that the peer has the same member records. Returns whether there is a new state to save. */

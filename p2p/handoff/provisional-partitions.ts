@@ -81,24 +81,6 @@ export class ProvisionalPartitions {
     });
   }
 
-  /**
-   * Whether a majority of the previous owners may not know of the departure that made this member an owner. They still
-   * form a read quorum, and have no reason to mark their reads.
-   */
-  hasUninformedQuorum(n: number, partition: PartitionId): boolean {
-    return this.transfers.some((transfer) => {
-      if (transfer.scope.n !== n || !transfer.partitions.has(partition)) return false;
-      const { complete, partial } = this.deliveries.of(transfer, partition);
-      const uninformed = this.#sources(transfer, partition).filter(
-        (source) => this.#team.liveness(source) !== 'alive' && !complete.has(source) && !partial.has(source),
-      );
-      return (
-        2 * uninformed.length > primariesOf(transfer, partition).length &&
-        this.#team.departures.some((member) => transfer.source.get(member))
-      );
-    });
-  }
-
   /** Call after each ring change, with the partitions that it makes provisional. */
   add(transfers: readonly PendingTransfer[]): void {
     this.transfers = [...this.transfers, ...transfers];

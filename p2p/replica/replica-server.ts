@@ -13,15 +13,25 @@ import type { Fencing } from '../fencing/fencing.ts';
 import type { Answer, Kernel, ReadFailure } from '../kernel/kernel.ts';
 import type { Departures } from '../membership/departures.ts';
 import type { TeamState } from '../membership/team-state.ts';
+import { quorumSize } from '../quorum/quorum-size.ts';
 import type { KeyRef, MemberId } from '../types.ts';
 import type { MessageOf } from '../wire/message.ts';
 import type { HintQuota } from './hint-quota.ts';
 import { decodeStored, showsValue } from './object-summary.ts';
 import { type Changed, joined, type Replica } from './replica.ts';
 
+/** See `handoff/ring-confirmations.ts`. */
+interface Confirmations {
+  hasUninformedQuorum(ref: KeyRef): boolean;
+  awaitQuorum(ref: KeyRef, withinMs: number, done: () => void): void;
+  mayOverlookOwner(peer: MemberId, ref: KeyRef): boolean;
+  mayThinkItOwns(peer: MemberId, ref: KeyRef): boolean;
+}
+
 export interface ReplicaServerParts {
   readonly replica: Replica;
   readonly isProvisional: (ref: KeyRef) => boolean;
+  readonly confirmations: () => Confirmations;
   /** Fetches a key that this member owns but has not received yet. */
   readonly fetch: (ref: KeyRef, done: (isFetched: boolean) => void) => void;
   readonly damaged: (ref: KeyRef) => void;
@@ -63,7 +73,7 @@ export class ReplicaServer {
         refuse();
         return;
       }
-      const isProvisional = asPrimary && this.isProvisional(ref);
+      const isProvisional = asPrimary && (this.isProvisional(ref) || this.mayOverlookOwner(from, ref));
       this.readLocal(ref, (held) => {
         if (typeof held === 'string') {
           refuse();
@@ -122,6 +132,27 @@ export class ReplicaServer {
     return ref.bucket !== PARTS_BUCKET && this.#parts.isProvisional(ref);
   }
 
+  /** Whether the peer may read the key in a former ring. If so, this member gossips its view to the peer. */
+  mayOverlookOwner(peer: MemberId, ref: KeyRef): boolean {
+    if (!this.#parts.confirmations().mayOverlookOwner(peer, ref) || !this.#needsOverlap(ref)) return false;
+    this.contact(peer);
+    return true;
+  }
+
+  /** Whether a quorum of this member and the write's coordinator may be disjoint from a read quorum of another ring. */
+  #mayBeOverlooked(coordinator: MemberId, ref: KeyRef): boolean {
+    const confirmations = this.#parts.confirmations();
+    const isInDoubt = confirmations.hasUninformedQuorum(ref) || confirmations.mayThinkItOwns(coordinator, ref);
+    return isInDoubt && this.#needsOverlap(ref);
+  }
+
+  /** Whether the bucket's writes need a majority of the owners. A replica does not learn a request's own options. */
+  #needsOverlap(ref: KeyRef): boolean {
+    const { sloppy, w } = this.#team.buckets.settings(ref.bucket);
+    const { length } = this.#team.preferenceList(ref).primaries;
+    return !sloppy && length > 1 && 2 * quorumSize(w, length) > length;
+  }
+
   /** Reports whether this member may answer as the key's primary, fetching the key first if necessary. */
   ensureFetched(ref: KeyRef, done: (isFetched: boolean) => void): void {
     this.#parts.fetch(ref, done);
@@ -140,11 +171,23 @@ export class ReplicaServer {
     }
     const notOwner = asPrimary && !this.isOwner(from, ref);
     this.#parts.replica.merge(ref, object, { readEpoch, mayCount: true }, (result) => {
-      const acknowledge = (): void => answer({ kind: 'replicate-reply', id, durable: result.ok, notOwner });
+      const acknowledge = (counts = true): void =>
+        answer({ kind: 'replicate-reply', id, durable: result.ok, notOwner: notOwner || !counts });
+      if (!result.ok || notOwner) acknowledge();
+      else if (asPrimary) this.#checkOverlap(from, ref, acknowledge);
       // A repairing peer may drop its own copy once we acknowledge, so fetch its versions first.
-      if (asPrimary || !result.ok) acknowledge();
-      else this.#parts.onDelivered(ref, decodeObject(object), from, acknowledge);
+      else this.#parts.onDelivered(ref, decodeObject(object), from, () => acknowledge());
     });
+  }
+
+  /** Reports whether this owner's copy counts towards the write's quorum. Waits as long as a probe takes. */
+  #checkOverlap(from: MemberId, ref: KeyRef, done: (counts: boolean) => void): void {
+    if (!this.#mayBeOverlooked(from, ref)) return done(true);
+    const { hedgeAfterMs, probeTimeoutMs } = this.#kernel.config;
+    this.contact(from);
+    this.#parts
+      .confirmations()
+      .awaitQuorum(ref, hedgeAfterMs + probeTimeoutMs, () => done(!this.#mayBeOverlooked(from, ref)));
   }
 
   /** Acknowledges a group only if this member owns and has stored all its copies. */
@@ -157,10 +200,13 @@ export class ReplicaServer {
     if (departures.isClosed) return answer(leavingReply(id));
     let durable = true;
     let pending = 1;
+    const refs: KeyRef[] = [];
     const done = ({ ok }: { readonly ok: boolean }): void => {
       durable &&= ok;
       pending -= 1;
-      if (pending === 0) answer({ kind: 'replicate-reply', id, durable, notOwner: false });
+      if (pending > 0) return;
+      durable &&= refs.every((ref) => !this.#mayBeOverlooked(from, ref));
+      answer({ kind: 'replicate-reply', id, durable, notOwner: false });
     };
     const writeAlone = ({ ref, bytes }: GroupedCopy): void => {
       pending += 1;
@@ -170,6 +216,7 @@ export class ReplicaServer {
     for (const { key, object: bytes } of copies) {
       const ref = this.#team.keyRef(bucket, key);
       const object = decodeStored(bytes);
+      refs.push(ref);
       if (object === undefined || !this.isOwner(from, ref)) durable = false;
       else if (replica.tryLock(ref)) keys.push({ ref, bytes, object });
       else writeAlone({ ref, bytes, object });
@@ -226,12 +273,16 @@ export class ReplicaServer {
 
   /** Records a refusal by a non-owner, and gossips this member's view to the sender. */
   refuse(from: MemberId, ref: KeyRef): void {
-    const { now } = this.#kernel;
     this.#kernel.emit({ kind: 'trace', event: { kind: 'refused', from, key: ref.key } });
-    if (now.nowMs - (this.#contactedMs.get(from) ?? -CONTACT_EVERY_MS) >= CONTACT_EVERY_MS) {
-      this.#contactedMs.set(from, now.nowMs);
-      this.#parts.contact(from);
-    }
+    this.contact(from);
+  }
+
+  /** Starts gossip with the peer, unless that has just happened. */
+  contact(peer: MemberId): void {
+    const { nowMs } = this.#kernel.now;
+    if (nowMs - (this.#contactedMs.get(peer) ?? -CONTACT_EVERY_MS) < CONTACT_EVERY_MS) return;
+    this.#contactedMs.set(peer, nowMs);
+    this.#parts.contact(peer);
   }
 }
 

@@ -12,6 +12,7 @@ export function main(args: readonly string[]): number {
       sample: { type: 'string' },
       match: { type: 'string', default: '' },
       seed: { type: 'string', default: '1' },
+      weights: { type: 'boolean', default: false },
       trace: { type: 'boolean', default: false },
     },
   });
@@ -20,7 +21,7 @@ export function main(args: readonly string[]): number {
     console.error('--events, --sample and --seed take positive integers');
     return 1;
   }
-  const generate = () => (values.sample === undefined ? enumerate(events, seed) : sample(count, seed));
+  const generate = () => (values.sample === undefined ? enumerate(events, seed, values.weights) : sample(count, seed));
   const match = new RegExp(values.match);
   const histories = positionals.length > 0 ? positionals : generate().filter((history) => match.test(history));
   const sum = { histories: histories.length, failed: 0, writes: 0, reads: 0, marked: 0, refused: 0 };

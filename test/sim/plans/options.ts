@@ -58,6 +58,8 @@ export interface SimOptions {
 export interface SimBucket {
   readonly name: string;
   readonly settings: BucketSettings;
+  /** The members have no record of the bucket, so `settings` are the defaults. */
+  readonly isUnset?: true;
 }
 
 /** Options for the concurrently edited texts of a run; see `papers.ts`. */
@@ -104,6 +106,8 @@ export interface Swarm extends SimOptions {
   readonly batches: Batches | undefined;
   /** True if the team switches access on; see `access/draws.ts`. */
   readonly hasAccess: boolean;
+  /** Clients without options, and the number of ring changes in a split team; see `defaults.ts`. */
+  readonly defaults?: { readonly splits: number };
 }
 
 /** Weights of operations. */

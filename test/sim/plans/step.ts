@@ -75,7 +75,7 @@ export interface Operation {
  * The kinds of ring change. To add one, extend this list and `churn.ts`; printing, parsing and shrinking need no
  * change.
  */
-export const CHURN_KINDS = ['join', 'leave', 'return', 'lose', 'weigh'] as const;
+export const CHURN_KINDS = ['join', 'leave', 'return', 'lose', 'weigh', 'zone'] as const;
 export type ChurnKind = (typeof CHURN_KINDS)[number];
 
 export interface ChurnStep {
@@ -83,7 +83,7 @@ export interface ChurnStep {
   readonly atMs: number;
   readonly kind: ChurnKind;
   readonly member: string;
-  /** The new weight. */
+  /** The new weight, or the number of the new zone. */
   readonly amount: number | undefined;
 }
 

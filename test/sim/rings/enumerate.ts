@@ -3,6 +3,7 @@ import { SeededRandom } from '../world/random.ts';
 import { type Day, DEVICES, formatHistory, type History, type RingEvent } from './history.ts';
 
 const FOUNDERS = [3, 4, 5, 6];
+const WEIGHTED_FOUNDERS = [4, 5];
 const MEMBERS_MAX = 6;
 
 interface Variant {
@@ -21,17 +22,27 @@ const VARIANTS: readonly Variant[] = [
   { bucket: 'majority', onCount: (available) => Math.floor(available / 2) + 1 },
 ];
 
-/** Every order of exactly this many events, in every size of team and every variant. */
-export function enumerate(events: number, seed = 1): string[] {
+/**
+ * Every order of exactly this many events, in every size of team and every variant.
+ * @param withWeights Yields the orders with a change of weight, which matters only with more members than copies.
+ */
+export function enumerate(events: number, seed = 1, withWeights = false): string[] {
   const random = new SeededRandom(seed, 'rings');
-  return FOUNDERS.flatMap((founders) => {
+  const variants = VARIANTS.filter(({ bucket }) => !withWeights || bucket === 'keys');
+  return (withWeights ? WEIGHTED_FOUNDERS : FOUNDERS).flatMap((founders) => {
+    const eventsAfter = (order: readonly RingEvent[]): RingEvent[] => [
+      ...nextEvents(founders, order),
+      ...(withWeights ? nextWeights(founders, order) : []),
+    ];
     let orders: (readonly RingEvent[])[] = [[]];
     for (let length = 0; length < events; length += 1)
-      orders = orders.flatMap((order) => nextEvents(founders, order).map((event) => [...order, event]));
-    return orders.flatMap((order) => [
-      ...VARIANTS.map((variant) => schedule(founders, order, variant, random)),
-      ...scheduleInPairs(founders, order),
-    ]);
+      orders = orders.flatMap((order) => eventsAfter(order).map((event) => [...order, event]));
+    return orders
+      .filter((order) => order.some(isWeight) === withWeights)
+      .flatMap((order) => [
+        ...variants.map((variant) => schedule(founders, order, variant, random)),
+        ...scheduleInPairs(founders, order),
+      ]);
   });
 }
 
@@ -56,18 +67,34 @@ function nextEvents(founders: number, order: readonly RingEvent[]): RingEvent[] 
   const devices = devicesAfter(founders, order);
   const lastOf = (device: string) => order.findLast((event) => event.device === device)?.kind;
   const untouched = devices.filter((device) => lastOf(device) === undefined);
-  const staying = untouched.length + devices.filter((device) => lastOf(device) === 'J').length;
+  const active = devices.filter((device) => ['J', 'W', 'Z'].includes(lastOf(device) ?? ''));
+  const staying = untouched.length + active.length;
   const kindsOf = (device: string): readonly RingEvent['kind'][] => {
     const last = lastOf(device);
     if (last === 'D') return ['R'];
     if (last === 'L') return ['F', 'D', 'R'];
-    return staying > 1 && (last === 'J' || device === untouched[0]) ? ['L', 'F', 'D', 'R'] : [];
+    return staying > 1 && (active.includes(device) || device === untouched[0]) ? ['L', 'F', 'D', 'R'] : [];
   };
   const joiner = staying < MEMBERS_MAX ? DEVICES[devices.length] : undefined;
   return [
     ...(joiner === undefined ? [] : [{ kind: 'J', device: joiner } as const]),
     ...devices.flatMap((device) => kindsOf(device).map((kind) => ({ kind, device }))),
   ];
+}
+
+/** Each device with an event may change its weight while it stays, and so may the first of the others. */
+function nextWeights(founders: number, order: readonly RingEvent[]): RingEvent[] {
+  const eventsOf = (device: string): readonly RingEvent[] => order.filter((event) => event.device === device);
+  const devices = devicesAfter(founders, order);
+  const untouched = devices.find((device) => eventsOf(device).length === 0);
+  const stays = (device: string): boolean => eventsOf(device).every((event) => event.kind === 'J' || isWeight(event));
+  return devices
+    .filter((device) => (eventsOf(device).length === 0 ? device === untouched : stays(device)))
+    .flatMap((device) => (['W', 'Z'] as const).map((kind) => ({ kind, device })));
+}
+
+function isWeight({ kind }: RingEvent): boolean {
+  return kind === 'W' || kind === 'Z';
 }
 
 function devicesAfter(founders: number, order: readonly RingEvent[]): readonly string[] {
@@ -108,7 +135,7 @@ function scheduleInPairs(founders: number, order: readonly RingEvent[]): string[
   const days = order.map((event, index) => {
     const events = order.slice(0, index + 1);
     const witness = devicesAfter(founders, events).findLast(
-      (one) => one !== event.device && events.every(({ kind, device }) => device !== one || kind === 'J'),
+      (one) => one !== event.device && events.every(({ kind, device }) => device !== one || 'JWZ'.includes(kind)),
     );
     return { on: [event.device, witness!].sort(), event };
   });

@@ -2,8 +2,8 @@
 
 export const DEVICES = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'] as const;
 export const BUCKETS = ['keys', 'folder', 'majority'] as const;
-/** Join, leave, forced leave, death and removal. */
-export const KINDS = ['J', 'L', 'F', 'D', 'R'] as const;
+/** Join, leave, forced leave, death, removal, a higher weight, and weight 0. A second `W` or `Z` undoes the first. */
+export const KINDS = ['J', 'L', 'F', 'D', 'R', 'W', 'Z'] as const;
 
 export interface RingEvent {
   readonly kind: (typeof KINDS)[number];
@@ -30,7 +30,7 @@ export function formatHistory({ founders, bucket, days }: History): string {
 export function parseHistory(text: string): History {
   const [founders = '', name, ...words] = text.split(' ');
   const bucket = BUCKETS.find((one) => one === name);
-  if (!/^[2-6]$/.test(founders) || !bucket || !words.every((word) => /^[a-h]+(:[JLFDR][a-h])?$/.test(word)))
+  if (!/^[2-6]$/.test(founders) || !bucket || !words.every((word) => /^[a-h]+(:[JLFDRWZ][a-h])?$/.test(word)))
     throw new Error(`'${text}' is not a history, such as '3 keys bd:Jd ad bc'`);
   const days = words.map((word): Day => {
     const [on = '', event = ''] = word.split(':');

@@ -81,7 +81,7 @@ export const RING_MUTANTS: readonly RingMutant[] = [
   {
     name: 'two provisional owners wait for each other',
     caughtBy: 'settled',
-    at: '4 keys ac:La ad be:Je ce be:Db d ac df:Jf ef fg:Jg',
+    at: '3 keys bd:Jd ad ade:Je abe abe:De ab adf:Jf adf adfg:Jg abfg',
     tamper: withFetcher((fetcher) => (fetcher.awaitsDeliveries = (n, at) => fetcher.isProvisional(n, at))),
   },
   {
@@ -100,13 +100,23 @@ export const RING_MUTANTS: readonly RingMutant[] = [
     name: 'two heirs acknowledge a write past the previous owners',
     caughtBy: 'found',
     at: '5 keys ae:Ra ce bd',
-    tamper: withFetcher((fetcher) => (fetcher.hasUninformedQuorum = () => false)),
+    tamper: withFetcher(({ confirmations }) => (confirmations.hasUninformedQuorum = () => false)),
+  },
+  {
+    name: 'a new weight counts at once',
+    caughtBy: 'found',
+    at: '5 keys ae:Wa',
+    tamper: withFetcher(({ confirmations }) => (confirmations.hasUninformedQuorum = () => false)),
   },
   {
     name: 'a leaver vouches for a partition that it has not fetched',
     caughtBy: 'found',
     at: '6 keys ab:La b bd:Lb be cd:Fc bd',
-    tamper: withFetcher((fetcher) => (fetcher.lacksLostWrites = () => false)),
+    tamper: withFetcher((fetcher) => {
+      fetcher.lacksLostWrites = () => false;
+      // The confirmations would mask the defect.
+      fetcher.confirmations.hasUninformedQuorum = () => false;
+    }),
   },
   {
     name: 'nobody searches for the writes of a lost quorum',

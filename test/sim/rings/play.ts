@@ -11,6 +11,7 @@ const NAMES = ['ada', 'ben', 'cleo', 'dan', 'eve', 'fay', 'gus', 'hol'];
 const PARTITIONS = [0, 1, 2, 3, 4, 5, 6, 7];
 /** Fewer virtual nodes make a ring cheaper to compute. */
 const WEIGHT = 0.25;
+const CHANGED_WEIGHTS = { W: 2, Z: 0 };
 const BUCKET = 'notes';
 /** Time for the transfers that a meeting or an event starts. */
 const WORK_MS = 1_500;
@@ -49,6 +50,7 @@ class Run {
   /** If every device stores every key, one partition stands for all. */
   readonly #partitions: readonly number[];
   readonly #leavers = new Set<string>();
+  readonly #weights = new Map<string, number>();
   #hasForcedLeave = false;
 
   constructor(history: History, { tamper = {}, print }: PlayOptions) {
@@ -81,7 +83,7 @@ class Run {
     }
     this.#playWorstDays();
     this.#open([...this.team.members.keys()]);
-    const staying = this.team.remaining.filter((member) => statusOf(member) === 'up');
+    const staying = this.team.remaining.filter((one) => statusOf(one) === 'up' && this.#weights.get(one.name) !== 0);
     // The law is about default settings. A majority of all devices is out of reach for two leavers and a dead device.
     if (this.#history.bucket === 'majority' && this.#leavers.size > 1 && this.team.dead.size > 0) return;
     if (!this.#hasForcedLeave && this.team.dead.size <= 1 && staying.length >= 2) this.#settle();
@@ -133,6 +135,11 @@ class Run {
   #apply({ kind, device }: RingEvent): void {
     const { team } = this;
     const name = nameOf(device);
+    if (kind === 'W' || kind === 'Z') {
+      const weight = this.#weights.get(name) === CHANGED_WEIGHTS[kind] ? WEIGHT : CHANGED_WEIGHTS[kind];
+      this.#weights.set(name, weight);
+      return team.member(name).move({ weight });
+    }
     const other = team.online.find((member) => member.name !== name && !this.#leavers.has(member.name))?.name;
     if (other === undefined) throw new Error(`${kind}${device} needs another device that is on, and stays`);
     if (kind === 'J') return team.join(name, other);

@@ -2,8 +2,8 @@
 /** `npm run sim -- rings --trace 'HISTORY'` replays a history. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { PartitionFetcher } from '../../../p2p/handoff/partition-fetcher.ts';
 import { Placement } from '../../../p2p/ring/placement.ts';
+import type { Tamper } from '../mutants/tamper.ts';
 import { enumerate, sample } from './enumerate.ts';
 import { RING_MUTANTS } from './mutants.ts';
 import { play } from './play.ts';
@@ -19,6 +19,13 @@ test('the histories of two events keep the laws of the ring', () => playAll(enum
 
 // @tier full: a long simulation
 test('the histories of three events keep the laws of the ring', () => playAll(enumerate(3)));
+
+test('TR-47 the histories of two events with a change of weight keep the laws of the ring', () =>
+  playAll(enumerate(2, 1, true)));
+
+// @tier full: a long simulation
+test('TR-47 the histories of three events with a change of weight keep the laws of the ring', () =>
+  playAll(enumerate(3, 1, true)));
 
 // @tier full: a long simulation
 test('2,000 histories of five or six events keep the laws of the ring', () => playAll(sample(2_000)));
@@ -41,12 +48,16 @@ test('TR-43 TR-44 TR-45 TR-46 TR-47 each mutant fails a history that passes with
     });
 });
 
-test('TR-47 a new owner that has fetched its keys accepts strict writes without its previous owners', (t) => {
+test('TR-47 a new owner that has fetched its keys accepts strict writes without its previous owners', () => {
   const history = '4 keys abe:Je bce abe:Ra be';
   const { violation, counts } = play(history);
   assert.equal(violation?.message, undefined);
-  t.mock.method(PartitionFetcher.prototype, 'hasUninformedQuorum', () => false);
-  assert.equal(counts.writes, play(history).counts.writes);
+  const acceptFetched: Tamper['node'] = ({ handoff: { partitionFetcher } }) => {
+    const { confirmations } = partitionFetcher;
+    const hasQuorum = confirmations.hasUninformedQuorum.bind(confirmations);
+    confirmations.hasUninformedQuorum = (ref) => partitionFetcher.isKeyPending(ref) && hasQuorum(ref);
+  };
+  assert.equal(counts.writes, play(history, { tamper: { node: acceptFetched } }).counts.writes);
 });
 
 test('TR-41 a read doubts the ring between an unfinished join and an unfinished leave', (t) => {

@@ -14,7 +14,8 @@ const CHURN: Readonly<Record<ChurnKind, (team: Team, step: ChurnStep) => void>> 
   return: ({ goings }, { member }) => goings.comeBack(member),
   /** A device is lost permanently, and another member removes it from the team. */
   lose: ({ goings }, { member }) => goings.lose(member),
-  weigh: ({ sim }, { member, amount = 1 }) => sim.weigh(member, amount),
+  weigh: ({ sim }, { member, amount = 1 }) => sim.members.get(member)?.move({ weight: amount }),
+  zone: ({ sim }, { member, amount = 0 }) => sim.members.get(member)?.move({ zone: `zone ${amount}` }),
 };
 
 export function churn(team: Team, step: ChurnStep): void {

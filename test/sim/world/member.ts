@@ -18,6 +18,7 @@ import type { Access, WritesOfActor } from '../../../p2p/types.ts';
 import { PARTS_BUCKET } from '../../../p2p/buckets.ts';
 import type { Message } from '../../../p2p/wire/message.ts';
 import { isBatchable } from '../../../p2p/wire/message.ts';
+import type { RingMember } from '../../../p2p/ring/ring-member.ts';
 import type { Disk } from '../disk/disk.ts';
 import type { DiskImage } from '../disk/disk-image.ts';
 import type { EventQueue } from './queue.ts';
@@ -73,8 +74,8 @@ export class SimMember {
   team: TeamState | undefined;
   /** Keys whose tombstones this member is about to delete, after all members have voted for it. */
   readonly forgetting = new Set<string>();
-  /** Set if the weight has changed since the first start. */
-  weight: number | undefined;
+  /** The changes of weight and zone since the first start. */
+  #place: Partial<Pick<RingMember, 'weight' | 'zone'>> = {};
   readonly #init: MemberInit;
   readonly #answers = new Map<number, Answer>();
   readonly #answered = new Set<number>();
@@ -149,7 +150,7 @@ export class SimMember {
       ...nodeInit.profile,
       ...(this.#isAfresh && { firstStatus: 'joining' as const }),
       ...(this.#statements !== undefined && { statements: this.#statements }),
-      ...(this.weight !== undefined && { weight: this.weight }),
+      ...this.#place,
     };
     const node = new Node({
       ...nodeInit,
@@ -219,6 +220,14 @@ export class SimMember {
   jump(byMs: number): void {
     this.#wallOffsetMs += byMs;
     this.strayedMs = Math.max(this.strayedMs, Math.abs(this.#wallOffsetMs - this.#init.wallOffsetMs));
+  }
+
+  /** Changes the weight or zone, and restarts the member if it is running. */
+  move(place: Partial<Pick<RingMember, 'weight' | 'zone'>>): void {
+    this.#place = { ...this.#place, ...place };
+    if (!this.isRunning) return;
+    this.stop();
+    this.start();
   }
 
   /** Shuts down cleanly. */

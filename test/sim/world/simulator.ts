@@ -108,7 +108,7 @@ export class Simulator {
   readonly readers = new Set<string>();
   /** The members that the plan demotes to readers, and whether it does so by force. */
   readonly toDemote = new Map<string, boolean>();
-  /** True once a member has joined, left or changed weight. */
+  /** True once a member has joined, left, or changed its weight or zone. */
   hasRingChanged = false;
   readonly #founders: readonly MemberRecord[];
   #clones = 0;
@@ -203,16 +203,6 @@ export class Simulator {
     member.retire();
     this.members.delete(member.name);
     this.network.remove(member.name);
-  }
-
-  /** Changes a member's weight, and restarts the member if it is running. */
-  weigh(name: string, weight: number): void {
-    const member = this.members.get(name);
-    if (member === undefined) return;
-    member.weight = weight;
-    if (!member.isRunning) return;
-    member.stop();
-    member.start();
   }
 
   /** True if any member has been cloned. */
@@ -416,8 +406,12 @@ export class Simulator {
     });
   }
 
+  #bucketsWithSettings(): SimOptions['buckets'] {
+    return this.options.buckets.filter(({ isUnset }) => isUnset !== true);
+  }
+
   #settings(): readonly MetaRow[] {
-    return this.options.buckets.map(({ name: bucket, settings }) => {
+    return this.#bucketsWithSettings().map(({ name: bucket, settings }) => {
       const record = { bucket, version: 1, by: this.team.founder, settings };
       return { name: `${BUCKET_ROW}${bucket}`, bytes: encodeBucketRecord(record) };
     });
@@ -426,7 +420,7 @@ export class Simulator {
   /** The ledger of an established team: every founder holds all its partitions. */
   #wholeLedger(): MetaRow {
     const current = new Placement(this.#founders, this.options.partitions);
-    const classes = new Map(this.options.buckets.map(({ name, settings }) => [name, classOf(settings.n)]));
+    const classes = new Map(this.#bucketsWithSettings().map(({ name, settings }) => [name, classOf(settings.n)]));
     return {
       name: OWNERSHIP_ROW,
       bytes: encodeTransferState({ snapshot: { current, pending: current, classes }, transfers: [], isNew: false }),
