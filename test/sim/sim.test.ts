@@ -48,7 +48,7 @@ for (const seed of [1, 2])
 for (const { seed, more, found } of REGRESSIONS) {
   // @tier full
   test(`seed ${seed} keeps every invariant${more?.access === true ? ' with access on' : ''}`, () => {
-    const { violation, tail } = runSeed(seed, more, {}, 'kept');
+    const { violation, tail } = runSeed(seed, { defaults: false, ...more }, {}, 'kept');
     assert.equal(violation, undefined, `${violation?.message}\nThis seed originally found: ${found}\n${tail}`);
   });
 }

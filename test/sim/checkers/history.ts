@@ -28,6 +28,8 @@ export interface WriteRecord {
    */
   isKept: boolean;
   isAcknowledged: boolean;
+  /** True if the write was acknowledged without options, in a bucket without settings. */
+  isAcknowledgedByDefault?: boolean;
   /** The owners that a reply named as holding the write. */
   owners: readonly string[];
   attempts: number;

@@ -7,6 +7,7 @@ import type { KeyRef } from '../../../p2p/types.ts';
 import { watchForbidden } from '../checkers/access.ts';
 import { checkCopies, checkHolders, isRingMoving } from '../checkers/copies.ts';
 import { checkReading } from '../checkers/corruption.ts';
+import { usesDefaults, watchDefaults } from '../checkers/defaults.ts';
 import { watchOverlap } from '../checkers/overlap.ts';
 import { watchDenied } from '../checkers/denied.ts';
 import { watchFound } from '../checkers/found.ts';
@@ -166,6 +167,7 @@ export class Clients {
       );
       if (outcome?.kind === 'written') {
         write.isAcknowledged = true;
+        write.isAcknowledgedByDefault ||= usesDefaults(this.#sim, command);
         write.owners = outcome.copies.filter(({ role }) => role === 'primary').map(({ member }) => member);
         checkCopies(this.#sim, this.#history, write, asked, outcome);
         this.#set(operation.as, ref, { context: outcome.context, seen: this.#history.closure([write]) });
@@ -325,6 +327,7 @@ export class Clients {
   #watch(operation: Operation, member: SimMember, command: Command, done: Done): Done {
     const judge = this.#progress.begin(operation);
     const judgeForbidden = watchForbidden(member, command);
+    const judgeDefaults = watchDefaults(this.#sim, this.#history, member, command);
     const judgeFound =
       command.kind === 'get'
         ? watchFound(this.#sim, this.#history, member, [
@@ -357,6 +360,7 @@ export class Clients {
       );
       judge(outcome);
       judgeForbidden(outcome);
+      judgeDefaults(outcome);
       judgeOverlooked?.(outcome);
       judgeOverlap?.(outcome);
       if (ref !== undefined && this.#history.knowsAll && outcome?.kind === 'read' && !outcome.isMaybeStale)

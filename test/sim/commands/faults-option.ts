@@ -10,6 +10,7 @@ export const MORE_OPTIONS = {
   'no-batches': { type: 'boolean', default: false },
   'no-slow-links': { type: 'boolean', default: false },
   devices: { type: 'boolean', default: false },
+  defaults: { type: 'boolean', default: false },
   deaths: { type: 'boolean', default: false },
   folders: { type: 'boolean', default: false },
   access: { type: 'boolean', default: false },
@@ -24,6 +25,7 @@ export interface MoreValues {
   readonly 'no-batches': boolean;
   readonly 'no-slow-links': boolean;
   readonly devices: boolean;
+  readonly defaults: boolean;
   readonly deaths: boolean;
   readonly folders: boolean;
   readonly access: boolean;
@@ -47,6 +49,7 @@ export function moreOf(values: MoreValues): DrawMore {
     ...(values['no-batches'] && { batches: false }),
     ...(values['no-slow-links'] && { slowLinks: false }),
     ...(values.devices && { devices: true }),
+    ...(values.defaults && { defaults: true }),
     ...(values.deaths && { deaths: true }),
     ...(values.folders && { folders: true }),
     ...(values.access && { access: true }),

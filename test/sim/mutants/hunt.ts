@@ -21,6 +21,7 @@ const HUNT: DrawMore = {
   exports: false,
   joinerCrashes: false,
   crowds: false,
+  defaults: false,
   papers: false,
   slowLinks: false,
   steadyWrites: false,

@@ -8,6 +8,7 @@
  */
 import { ACCESS_MUTANTS } from '../access/mutants.ts';
 import { BACKGROUND_MUTANTS } from './background.ts';
+import { DEFAULTS_MUTANTS } from './defaults.ts';
 import { focused, mixOf } from './focused.ts';
 import { GROUP_MUTANTS } from './groups.ts';
 import type { Mutant } from './mutant.ts';
@@ -693,6 +694,7 @@ export const MUTANTS: readonly Mutant[] = [
     atSeed: 4,
     tamper: { node: loadsOneAncestorPerActor },
   },
+  ...DEFAULTS_MUTANTS,
   ...GROUP_MUTANTS,
   ...BACKGROUND_MUTANTS,
   ...ACCESS_MUTANTS,

@@ -88,7 +88,7 @@ export function drawFaults(swarm: Swarm): readonly FaultStep[] {
   });
 }
 
-function shuffled(random: SeededRandom, names: readonly string[]): readonly string[] {
+export function shuffled(random: SeededRandom, names: readonly string[]): readonly string[] {
   const left = [...names];
   return names.map(() => left.splice(Math.floor(random.unit() * left.length), 1)[0] ?? '');
 }

@@ -5,6 +5,7 @@
 import type { BucketSettings } from '../../../p2p/types.ts';
 import { asInvites, drawAccess } from '../access/draws.ts';
 import { drawGroups, type DrawOperation, drawPutGroups, drawReadGroups, drawRounds } from './batch-draws.ts';
+import { drawDefaults, UNSET_BUCKET } from './defaults.ts';
 import { drawFaults } from './fault-draws.ts';
 import { drawLostWriter } from './folders.ts';
 import { drawLargeBatches } from './large-draws.ts';
@@ -43,6 +44,7 @@ export function drawPlan(swarm: Swarm): Plan {
     ...drawRounds(swarm, names, faults, drawGrouped),
     ...drawReadGroups(swarm, names, faults, drawGrouped),
     ...drawLargeBatches(swarm, names, faults),
+    ...drawDefaults(swarm, names, joins),
   ];
   for (let client = 1; client <= swarm.clients; client += 1) {
     const random = new SeededRandom(swarm.seed, `client ${client}`);
@@ -232,7 +234,12 @@ function optionsOf(swarm: Swarm): Plan['options'] {
     batches: _batches,
     hasAccess: _hasAccess,
     papers,
+    defaults,
     ...options
   } = swarm;
-  return papers === undefined ? options : { ...options, buckets: [...options.buckets, bucketOf(papers)] };
+  const further = [
+    ...(papers === undefined ? [] : [bucketOf(papers)]),
+    ...(defaults === undefined ? [] : [UNSET_BUCKET]),
+  ];
+  return { ...options, buckets: [...options.buckets, ...further] };
 }

@@ -11,6 +11,7 @@
  *
  * Printing and parsing are inverses, so a failing run can be saved to a file and replayed.
  */
+import { DEFAULT_SETTINGS } from '../../../p2p/buckets.ts';
 import type { Access, BucketSettings, QuorumSpec, WriteQuorumSpec } from '../../../p2p/types.ts';
 import type { SimBucket, SimOptions } from './options.ts';
 import { QUIET } from './options.ts';
@@ -162,7 +163,9 @@ export function parseSettings({ plain, named }: Words): Partial<BucketSettings> 
 }
 
 export function parseBucket(words: Words): SimBucket {
-  return { name: words.plain[1] ?? DEFAULT_BUCKET, settings: { ...SETTINGS, ...parseSettings(words) } };
+  const name = words.plain[1] ?? DEFAULT_BUCKET;
+  if (words.plain.slice(2).includes('without-settings')) return { name, settings: DEFAULT_SETTINGS, isUnset: true };
+  return { name, settings: { ...SETTINGS, ...parseSettings(words) } };
 }
 
 /** Parses a `team 5 …` line. Without `bucket` lines, there is one bucket with the settings given on this line. */
@@ -212,8 +215,8 @@ function textsOf(pairs: Readonly<Record<string, string | number>>): readonly str
   return Object.entries(pairs).map(([name, value]) => `${name}:${value}`);
 }
 
-function bucketText({ name, settings }: SimBucket): string {
-  return join('bucket', name, settingsText(settings));
+function bucketText({ name, settings, isUnset }: SimBucket): string {
+  return join('bucket', name, isUnset ? 'without-settings' : settingsText(settings));
 }
 
 function settingsText({ n, r, w, sloppy, resolution, merging }: Partial<BucketSettings>): string {

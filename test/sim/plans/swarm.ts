@@ -5,6 +5,7 @@
 import type { BucketSettings } from '../../../p2p/types.ts';
 import { withAccess } from '../access/draws.ts';
 import { drawBatches } from './batch-draws.ts';
+import { withDefaults } from './defaults.ts';
 import { asFolder, drawFolder, drawLoss } from './folders.ts';
 import { LARGE_TEAM, withLarge } from './large-draws.ts';
 import type { Mix, Swarm } from './options.ts';
@@ -76,6 +77,8 @@ export interface DrawMore {
   readonly steadyWrites?: boolean;
   /** Adds long absences and deaths to teams of four or more. `true`: all runs; `false`: none; default: some. */
   readonly deaths?: boolean;
+  /** Adds clients without options. `true`: all runs; `false`: none; default: some, but no large or fixed run. */
+  readonly defaults?: boolean;
   /** Switches access on, and adds grants and a forging reader. Off by default. */
   readonly access?: boolean;
   /** Runs twelve members, and adds batches of hundreds of keys. Off by default. */
@@ -98,6 +101,7 @@ export function drawSwarm(seed: number, more: DrawMore = {}): Swarm {
   const hasFolder = drawFolder(seed, more.folders);
   const hasSteadyWrites =
     more.steadyWrites ?? (more.access !== true && new SeededRandom(seed, 'steady writes').chance(0.3));
+  const mayChange = lastingCut === undefined && faults.clone === undefined;
   const maybe = (chance: number, most: number): number => (network.chance(chance) ? network.unit() * most : 0);
   const drawn: Swarm = {
     seed,
@@ -144,15 +148,18 @@ export function drawSwarm(seed: number, more: DrawMore = {}): Swarm {
     crashesJoiners: more.joinerCrashes !== false,
     losesWriter: false,
     hasAccess: false,
-    ...drawDevices(seed, {
-      mayChange: lastingCut === undefined && faults.clone === undefined,
-      isOn: papers === undefined ? more.devices : false,
-    }),
+    ...drawDevices(seed, { mayChange, isOn: papers === undefined ? more.devices : false }),
     ...drawCrowd(new SeededRandom(seed, 'crowd'), more.crowds),
     ...(hasFolder && lastingCut === undefined && papers === undefined && drawLoss(seed, members)),
   };
   const swarm = { ...(more.large === true ? withLarge(drawn) : drawn), ...more.fixed };
-  return more.access === true ? withAccess(swarm) : withDeaths(swarm, more.deaths);
+  if (more.access === true) return withAccess(swarm);
+  const how = {
+    isOn: more.defaults ?? (more.large === true || more.fixed !== undefined ? false : undefined),
+    mayChange: mayChange && papers === undefined && !swarm.losesWriter && more.devices !== false,
+    mayJoin: more.joins !== false,
+  };
+  return withDeaths(withDefaults(swarm, how), more.deaths);
 }
 
 /** An absence of seconds counts as long. The clocks agree, because at that scale a day of skew would hide it for ever. */
