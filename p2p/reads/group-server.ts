@@ -66,8 +66,9 @@ export class GroupServer {
         if (keysLeft === 0) done(copies);
       };
       const ref = cache.keyRef(bucket, key);
-      if (replicaServer.isOwner(from, ref)) this.read(ref, add);
-      else add('refused');
+      if (!replicaServer.isOwner(from, ref)) add('refused');
+      else if (replicaServer.mayOverlookOwner(from, ref)) add('deferred');
+      else this.read(ref, add);
     });
   }
 }

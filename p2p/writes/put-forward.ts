@@ -81,8 +81,7 @@ export class PutRouter {
 
   /** Coordinates a write that a peer has forwarded. */
   coordinate(request: PutRequest): void {
-    const mayGroup = this.#primariesOf(request).includes(this.#team.self) && !this.#puts.mayBeOverlooked(request);
-    if (mayGroup) this.#groups.add(request);
+    if (this.#primariesOf(request).includes(this.#team.self)) this.#groups.add(request);
     else this.#puts.coordinate(request);
   }
 

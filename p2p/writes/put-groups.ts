@@ -23,7 +23,7 @@ export class PutGroups {
     const { ref } = request;
     const { primaries } = team.preferenceList(ref);
     const mayGroup = this.#isOrdinary(request) && dotAllocator.isReady && isStable(primaries);
-    if (!mayGroup || !replica.tryLock(ref)) return puts.coordinate(request);
+    if (!mayGroup || puts.mayBeOverlooked(request) || !replica.tryLock(ref)) return puts.coordinate(request);
     const reservation = kernel.reservations.hold();
     dotAllocator.ready((counter) => this.#join({ ref, request, primaries, counter, reservation }));
   }

@@ -204,12 +204,14 @@ test('SC-201 CV-11 a waking coordinator discards the puts that were forwarded to
 
 /** `rings/` plays the histories that lead to an uninformed quorum. Here, every member takes each quorum for one. */
 function checkUninformed(team: LargeTeam, keys: readonly string[]): void {
-  for (const name of team.members.keys()) team.node(name).handoff.partitionFetcher.hasUninformedQuorum = () => true;
+  for (const name of team.members.keys())
+    team.node(name).handoff.partitionFetcher.confirmations.hasUninformedQuorum = () => true;
   const outcomes = team.batch('ada', puts(keys, { sloppy: false }));
   assert.deepEqual([...new Set(outcomes.map(shown))], ['unreachable'], 'an uninformed quorum accepted a strict put');
   assert.deepEqual(
     keys.flatMap((key) => team.holders(team.ref(key))),
     [],
+    'an uninformed quorum stored a strict put',
   );
   team.write('ada', puts(keys, { sloppy: true }));
 }
