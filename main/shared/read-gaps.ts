@@ -26,7 +26,6 @@ export interface GapOptions {
   readonly fallback?: boolean | undefined;
   readonly sloppy?: boolean | undefined;
   readonly here?: boolean | undefined;
-  readonly ownCopy?: boolean | undefined;
   readonly r?: number | string | undefined;
   readonly w?: number | string | undefined;
 }
@@ -69,10 +68,10 @@ function warns({ warnings = [] }: ReadMarks, code: QueryWarning['code']): boolea
 
 /** @param owners The number of the key's owners. Without it, only a quorum of one counts as less than a majority. */
 function acceptsStale(options: GapOptions, owners = 0): boolean {
-  const { allowStale, allowPartial, fallback, sloppy, here, ownCopy, r, w } = options;
+  const { allowStale, allowPartial, fallback, sloppy, here, r, w } = options;
   const isMinority = (quorum: GapOptions['r']): boolean =>
     quorum === 'one' || quorum === 'any' || Number(quorum) <= Math.max(1, owners / 2);
-  return allowStale ?? ([allowPartial, fallback, sloppy, here, ownCopy].includes(true) || [r, w].some(isMinority));
+  return allowStale ?? ([allowPartial, fallback, sloppy, here].includes(true) || [r, w].some(isMinority));
 }
 
 /**

@@ -27,7 +27,6 @@ test('only options that ask for less accept a stale answer', () => {
     { fallback: true },
     { sloppy: true },
     { here: true },
-    { ownCopy: true },
     { r: 'one' },
     { r: '2' },
     { w: 'any' },
