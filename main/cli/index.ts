@@ -2,7 +2,7 @@
 import { readResourceSync } from '../base/disk/app-resources.ts';
 import { messageOf } from '../shared/message-of.ts';
 import type { Command, CommandHelp } from './command.ts';
-import { commandNamed } from './commands.ts';
+import { ALL_COMMANDS, commandNamed } from './commands.ts';
 import { COMPLETION } from './declarations/built-in.ts';
 import { CliError } from './exit-codes.ts';
 import { commandFirst } from './input/command-first.js';
@@ -85,7 +85,7 @@ function version(): number {
 }
 
 function noCommand(name: string): number {
-  const close = closestCommands(name).map((command) => `"ringleaf ${command}"`);
+  const close = closestCommands(ALL_COMMANDS, name).map((command) => `"ringleaf ${command}"`);
   const hint = close.length === 0 ? '' : `; did you mean ${close.join(' or ')}?`;
   process.stderr.write(
     name === ''

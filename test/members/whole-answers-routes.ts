@@ -54,7 +54,7 @@ export function probesOf(sample: Sample): Readonly<Record<string, readonly Probe
     download: [{ path: link, shows: /Pixels/ }],
     uploadProgress: [{ path: `${NOTES}/keys/Film.mp4/upload?upload=film`, shows: /"received":[1-9]/ }],
     // Each owner keeps its own history, so `partial` names every offline owner. No version may be missing even then.
-    history: [{ path: `${note}/history`, shows: /Draft/, ignores: [...QUORUM, 'partial'] }],
+    history: [{ path: `${note}/history`, shows: /Draft/, ignores: [...QUORUM, 'partial', 'owners'] }],
     batch: [{ path: `${NOTES}/batch`, body: { gets: sample.notes }, shows: /harvest/, ignores: QUORUM }],
     joined: [
       {

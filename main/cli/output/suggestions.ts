@@ -1,6 +1,5 @@
 /** Suggests the command or option that the user may have meant. */
 import type { Command } from '../command.ts';
-import { ALL_COMMANDS } from '../commands.ts';
 
 const SUGGESTIONS_MAX = 3;
 /** A shorter word is within two edits of unrelated commands. */
@@ -34,11 +33,11 @@ export function closestOption({ options }: Command, typed: string): string | und
 }
 
 /** Suggests commands for a common synonym, a typo or an abbreviation. */
-export function closestCommands(name: string): readonly string[] {
+export function closestCommands(commands: readonly Pick<Command, 'name'>[], name: string): readonly string[] {
   const typed = name.toLowerCase();
   const synonym = Object.hasOwn(OTHER_NAMES, typed) ? OTHER_NAMES[typed] : undefined;
   if (synonym !== undefined) return [synonym];
-  const names = ALL_COMMANDS.map((command) => command.name);
+  const names = commands.map((command) => command.name);
   const bestFirst = [
     names.filter((one) => one === typed),
     names.filter((one) => isWithinEdits(typed, one, 1)),

@@ -30,8 +30,8 @@ test("a command's help lists each of its options, actions and examples", () => {
 });
 
 test('a suggestion names all equally close commands, and none for an unrelated word', () => {
-  assert.deepEqual(closestCommands('dup'), ['due']);
-  assert.deepEqual(closestCommands('dupl'), ['duplicate', 'duplicate-folder']);
-  assert.deepEqual(closestCommands('compeltoin'), ['completion']);
-  for (const word of ['', 'nonsense', 'constructor']) assert.deepEqual(closestCommands(word), []);
+  assert.deepEqual(closestCommands(ALL_COMMANDS, 'dup'), ['due']);
+  assert.deepEqual(closestCommands(ALL_COMMANDS, 'dupl'), ['duplicate', 'duplicate-folder']);
+  assert.deepEqual(closestCommands(ALL_COMMANDS, 'compeltoin'), ['completion']);
+  for (const word of ['', 'nonsense', 'constructor']) assert.deepEqual(closestCommands(ALL_COMMANDS, word), []);
 });
