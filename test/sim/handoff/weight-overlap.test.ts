@@ -104,6 +104,14 @@ test('TR-47 a write waits for the confirmations of former owners that are online
   assert.equal(lab.write('eve'), 'written');
 });
 
+test('TR-47 a write of one copy also needs the confirmations, since a read of all former owners would miss it', () => {
+  const lab = new WeightChange();
+  lab.only();
+  lab.change();
+  lab.only('eve');
+  assert.equal(lab.put(BUCKET, lab.key, 'text', 'eve', { w: 1 })?.kind, 'unreachable');
+});
+
 test('TR-47 offline work needs no confirmation of a new weight', () => {
   const lab = new WeightChange();
   lab.only();
