@@ -3,7 +3,7 @@ import type { HistoryResult, MemberInfo, QueryWarning } from '../contract/index.
 
 const NAMED_MAX = 5;
 const SLOPPY_STEP =
-  ' The bucket allows sloppy quorums. Its reads need fewer devices online if you set "sloppy: false" in its settings.';
+  ' The bucket allows sloppy quorums. Once these devices have synced, set "sloppy: false" on it, so that reads need fewer.';
 
 /** The fields by which the member marks an answer, or a `NOT_FOUND` error. */
 export interface ReadMarks {

@@ -19,6 +19,7 @@ import type { ConflictsQuery, Narrowing } from '../ports.ts';
 import { absentOwners, demotedOwners } from '../quorum/absent-owners.ts';
 import { asksOneReply, quorumSize } from '../quorum/quorum-size.ts';
 import { isRingSettled, unheardField, unheardInOtherRings } from '../quorum/ring-overlap.ts';
+import { offlineSloppyHolders } from '../quorum/sloppy.ts';
 import { showsValue, summarize, visibleSiblings } from '../replica/object-summary.ts';
 import { classOf, toCopiesSetting } from '../ring/scope.ts';
 import type { BucketName, BucketSettings, MemberId, PartitionId } from '../types.ts';
@@ -122,6 +123,7 @@ export class Coverage {
         const offlineOwners = [...new Set([...silent, ...demoted, ...(isOwn ? this.#absentOwners(bucket) : [])])];
         const isGainingCopy = partial.length > 0 && partial.every((one) => this.#isGainingCopy(bucket, one));
         const isFromOldCopy = partial.length > 0 && this.#fencing.clones.isStale && this.#keepsAll(bucket);
+        const unheard = isOwn ? this.#absentInOtherRings(bucket) : (ring.unheard ?? []);
         const page: ListOutcome = {
           kind: 'listed',
           entries: rows.map(({ entry }) => entry),
@@ -131,7 +133,9 @@ export class Coverage {
           ...(isFromOldCopy && { isFromOldCopy }),
           ...(isShort && { isMaybeStale: true }),
           ...(offlineOwners.length > 0 && { away: offlineOwners }),
-          ...unheardField(isOwn ? this.#absentInOtherRings(bucket) : ring.unheard),
+          ...unheardField([
+            ...new Set([...unheard, ...offlineSloppyHolders(this.#team, this.#team.keyRef(bucket, prefix))]),
+          ]),
           ...(ring.ownersChanging && { ownersChanging: true }),
         };
         if (withDigest !== true || partial.length > 0) return respond(page);

@@ -13,6 +13,7 @@ import { MEMBER_BYTES_MAX } from '../bounds.ts';
 import { ByteReader, MalformedError } from '../bytes/byte-reader.ts';
 import { ByteWriter } from '../bytes/byte-writer.ts';
 import type { Kernel } from '../kernel/kernel.ts';
+import { UPGRADED_ROW } from '../ports.ts';
 import type { MemberId } from '../types.ts';
 import { decodeMessage, encodeMessage } from '../wire/codec.ts';
 import { RELEASE_BYTES } from '../wire/limits.ts';
@@ -70,7 +71,7 @@ export class ReleaseGate {
   readonly #holds = new Map<MemberId, Hold>();
   /** The release that each refused member last reported. */
   readonly #refused = new Map<MemberId, string>();
-  /** The admitted members whose last hello had version 1, also while they are off. They run 0.10. */
+  /** The members that run 0.10, also while they are off, or that this device has not met since its own update. */
   readonly #older: Set<MemberId>;
 
   constructor(kernel: Kernel, team: TeamState, on: GateEvents) {
@@ -91,6 +92,11 @@ export class ReleaseGate {
     for (const { member, release } of releasesIn(REFUSED_RELEASE_ROW)) {
       this.#refused.set(member, release);
       this.#team.detector.exclude(member);
+    }
+    if (remembered.some(({ name }) => name === UPGRADED_ROW)) {
+      // The teammates may have written with 0.10, and be off since.
+      for (const member of this.#team.others()) this.#rememberOlder(member, `0.${OLDEST_MINOR}.0`);
+      this.#persister.keep(UPGRADED_ROW, undefined);
     }
     this.forgetDeparted();
   }
@@ -172,8 +178,7 @@ export class ReleaseGate {
     if (!RELEASE.test(release)) return;
     this.#holds.delete(member);
     if (isReleaseTooOld(release)) return this.#refuse(member, release);
-    if (!this.#older.has(member)) this.#persister.keep(OLDER_RELEASE_ROW + member, encodeRelease({ member, release }));
-    this.#older.add(member);
+    this.#rememberOlder(member, release);
     this.#admit(member, address);
     const { now, config } = this.#kernel;
     if (now.nowMs - (firstHeldMs ?? now.nowMs) > config.probeTimeoutMs) this.#team.detector.markLate(member);
@@ -192,6 +197,11 @@ export class ReleaseGate {
     this.#refused.set(member, release);
     this.#persister.keep(REFUSED_RELEASE_ROW + member, encodeRelease({ member, release }));
     this.#kernel.notify(() => ({ kind: 'members' }));
+  }
+
+  #rememberOlder(member: MemberId, release: string): void {
+    if (!this.#older.has(member)) this.#persister.keep(OLDER_RELEASE_ROW + member, encodeRelease({ member, release }));
+    this.#older.add(member);
   }
 
   #forgetOlder(member: MemberId): void {

@@ -46,6 +46,12 @@ export function sloppyHolders(
   return new Set(silent.map((member) => team.machineOf(member))).size >= needed ? silent : [];
 }
 
+/** Like `sloppyHolders`, for a list or a history, which ask only owners: online fallbacks hand off within seconds. */
+export function offlineSloppyHolders(team: TeamState, ref: KeyRef): readonly MemberId[] {
+  if (!expectsSloppyWrites(team, ref, undefined)) return [];
+  return sloppyHolders(team, ref, (member) => team.liveness(member) === 'alive');
+}
+
 function writersOf(team: TeamState): readonly MemberId[] {
   return team.isCopyOnly ? team.peers() : [team.self, ...team.peers()];
 }

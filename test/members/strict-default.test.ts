@@ -112,6 +112,31 @@ test('QP-134 a read that fails only because its bucket is sloppy gives the step,
   assert.equal(refusedGap(await reader.call('get', { bucket, key }), {}), undefined);
 });
 
+test('QP-134 a list and a history are marked while offline fallbacks may hold a sloppy write', async (t) => {
+  const { team, ada } = await formTeam(t, [...FIVE, 'fay', 'gus']);
+  await seed(team, ada);
+  const [key = ''] = KEYS;
+  const { owners, others } = await rolesOf(team, key);
+  const [reader] = owners as [Device];
+  const off = others.slice(0, 2);
+  const ids = off.map(({ member }) => member.backend.memberId).sort();
+  for (const device of off) await device.stop();
+  const { partition } = await reader.call('placement', { bucket, key });
+  const unheard = async () => {
+    const engine = engineOf(reader);
+    const outcomes = await team.run(
+      Promise.all([
+        engine.execute({ kind: 'list', bucket, prefix: '', limit: 10, partition }),
+        engine.execute({ kind: 'history', bucket, key }),
+      ]),
+    );
+    return outcomes.map((outcome) => ('unheard' in outcome ? outcome.unheard?.toSorted() : outcome.kind));
+  };
+  assert.deepEqual(await unheard(), ['listed', 'history']);
+  await reader.call('setBucket', { bucket, sloppy: true });
+  assert.deepEqual(await unheard(), [ids, ids]);
+});
+
 test('QP-135 a program’s settings leave a bucket strict, a stored flag stays, and Ringleaf’s own buckets are sloppy', async (t) => {
   const { ada } = await formTeam(t, ['ada']);
   const isSloppy = (name: string) => engineOf(ada).bucketSettings(name).sloppy;

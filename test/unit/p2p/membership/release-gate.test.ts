@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { DEFAULT_SETTINGS } from '../../../../p2p/index.ts';
 import { RemovalAdvice } from '../../../../p2p/handoff/removal-advice.ts';
-import { DEFAULT_CONFIG, isReleaseTooOld } from '../../../../p2p/index.ts';
+import { DEFAULT_CONFIG, DEFAULT_SETTINGS, isReleaseTooOld } from '../../../../p2p/index.ts';
 import type { Effect, Event } from '../../../../p2p/kernel/events.ts';
 import { signRecord } from '../../../../p2p/membership/admission.ts';
 import { HELD_BYTES_MAX, HELD_FRAMES_MAX } from '../../../../p2p/membership/release-gate.ts';
 import type { Node } from '../../../../p2p/node/node.ts';
+import { UPGRADED_ROW } from '../../../../p2p/ports.ts';
 import type { Message, MessageKind } from '../../../../p2p/wire/message.ts';
 import { fakeSigner } from '../../../sim/world/fake-signer.ts';
 import { testNode } from '../node/test-node.ts';
@@ -32,6 +32,14 @@ function holding(others = ['ben']): { readonly node: Node; readonly opening: rea
 test('MB-198 releases before 0.10 are too old', () => {
   const releases = ['0.1.0', '0.9.12', '0.10.0', '0.11.0-rc.1', '1.0.0', '', undefined];
   assert.deepEqual(releases.filter(isReleaseTooOld), ['0.1.0', '0.9.12']);
+});
+
+test('QP-137 after its own update, a member expects sloppy writes of each teammate until it sees its hello', () => {
+  const node = testNode({ others: ['ben', 'cleo'], remembered: [{ name: UPGRADED_ROW, bytes: Uint8Array.of(1) }] });
+  const rows = node.start({ nowMs: 0, wallMs: 0 }).flatMap((effect) => (effect.kind === 'commit' ? effect.batch : []));
+  assert.ok(rows.some((row) => row.kind === 'meta' && row.name === UPGRADED_ROW && row.bytes === undefined));
+  step(node, { kind: 'peer', event: { kind: 'connected', member: 'ben', address: '' } });
+  assert.deepEqual([...node.core.team.buckets.sloppyByDefault], ['cleo']);
 });
 
 test('MB-198 a held peer is asked until it reports a release, and its own question is answered', () => {
