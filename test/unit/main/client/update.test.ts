@@ -72,6 +72,15 @@ test('after an unknown outcome, an update repeats its write, and does not call `
   assert.deepEqual([change.mock.callCount(), ids.size], [2, 1]);
 });
 
+test('an update stays guarded after a refusal that has stored nothing', async (t) => {
+  const { client, requests } = await connectToFake(t, (response, count) => {
+    if (count === 2) response.writeHead(429).end(JSON.stringify({ code: 'OVERLOADED', message: '' }));
+    else (count === 3 ? widen : accept)(response, count);
+  });
+  assert.equal(await client.bucket<number>('b').update('k', (value = 0) => value * 10), 40);
+  assert.deepEqual(requests.slice(2), ['PUT after-1 widen=true', 'GET', 'PUT after-4 widen=true']);
+});
+
 test('the refusal of a retry fails an update, because the first attempt may be stored', async (t) => {
   const { client } = await connectToFake(t, (response, count) =>
     count === 2 ? response.destroy() : (count === 3 ? widen : accept)(response, count),
