@@ -28,6 +28,8 @@ export function withParameterCheck(route: Route): Route {
       const unknown = findUnknown(exchange.query, accepted);
       if (unknown !== undefined) throw refusal(unknown, accepted);
       if (route.operation.body !== undefined || !hasBody(exchange.request)) return route.handle(exchange, args);
+      // Only a caller with a token may take memory for a body.
+      if (route.operation.isPublic === true) throw unwantedBody();
       return refuseBody(exchange.request, accepted).then(() => route.handle(exchange, args));
     },
   };
@@ -74,9 +76,11 @@ async function refuseBody(request: IncomingMessage, accepted: Accepted): Promise
   // The first field of a JSON object or of a form.
   const [, inJson, inForm] = /^(?:\{\s*"([^"]+)"|([\w-]+)=)/.exec(text) ?? [];
   const name = inJson ?? inForm;
-  throw name === undefined
-    ? new ApiError('BAD_REQUEST', 'This request takes no body. Remove it.')
-    : refusal(name, accepted);
+  throw name === undefined ? unwantedBody() : refusal(name, accepted);
+}
+
+function unwantedBody(): ApiError {
+  return new ApiError('BAD_REQUEST', 'This request takes no body. Remove it.');
 }
 
 function refusal(name: string, accepted: Accepted): ApiError {

@@ -15,6 +15,9 @@ import type { Certificate } from '../tls/certificate.ts';
 import { KEY_IDLE_MS } from './phone-keys.ts';
 import type { Clock } from '../../../base/runtime/clock.ts';
 
+/** Fits a 1 MiB value in which JSON escapes every character. Phones make no bulk calls. */
+const PHONE_CALL_BYTES_MAX = 8 * 1024 * 1024;
+
 export interface PhoneServer {
   readonly host: string;
   readonly port: number;
@@ -87,6 +90,7 @@ export async function startPhoneServer(init: PhoneServerInit): Promise<PhoneServ
       const checkSource = sourceCheck(hostName, port, { certificate });
       const cookie = cookieOf(port, certificate !== undefined);
       const sockets = createSocketEndpoint({
+        callBytesMax: PHONE_CALL_BYTES_MAX,
         admit(request): Admission {
           checkSource(request);
           const key = cookie.in(request);

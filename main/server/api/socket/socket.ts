@@ -3,7 +3,6 @@ import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { WebSocketServer, type WebSocket } from 'ws';
 import { errorBody, statusOf } from '../../../contract/api-error.ts';
-import { CALL_BYTES_MAX } from '../calls.ts';
 import { parseTarget } from '../http/exchange.ts';
 import { openSession, type SessionDispatch } from './frames.ts';
 
@@ -15,6 +14,8 @@ export interface SocketEndpoint {
 export interface SocketEndpointInit {
   /** Authenticates the upgrade request. @throws ApiError to reject it. */
   readonly admit: (request: IncomingMessage, query: URLSearchParams) => Admission;
+  /** The JSON of one call's parameters. A larger frame closes the socket. */
+  readonly callBytesMax: number;
   readonly onUnexpected: (error: unknown) => void;
 }
 
@@ -42,8 +43,8 @@ export interface Dismissal {
   readonly words: string;
 }
 
-/** The parameters of a call, with room for its name and id. */
-const FRAME_BYTES_MAX = CALL_BYTES_MAX + 1024;
+/** Room in a frame for a call's name and id. */
+const ENVELOPE_BYTES = 1024;
 /** A dismissed client is not authenticated, so it must not make the member buffer a whole call. */
 const DISMISSED_FRAME_BYTES_MAX = 64 * 1024;
 /** A socket with more unread data is closed. */
@@ -53,8 +54,9 @@ const PING_MS = 30_000;
 /** How long a dismissed client has to complete the closing handshake. */
 const FAREWELL_MS = 500;
 
-export function createSocketEndpoint({ admit, onUnexpected }: SocketEndpointInit): SocketEndpoint {
-  const server = new WebSocketServer({ noServer: true, maxPayload: FRAME_BYTES_MAX, perMessageDeflate: false });
+export function createSocketEndpoint({ admit, callBytesMax, onUnexpected }: SocketEndpointInit): SocketEndpoint {
+  const maxPayload = callBytesMax + ENVELOPE_BYTES;
+  const server = new WebSocketServer({ noServer: true, maxPayload, perMessageDeflate: false });
   const dismissing = new WebSocketServer({
     noServer: true,
     maxPayload: DISMISSED_FRAME_BYTES_MAX,
