@@ -1,11 +1,9 @@
 /** `JSON.stringify` and `JSON.parse` for values that must come back as they were. */
 import { types } from 'node:util';
+import { roundedIntegers } from '../shared/rounded-integers.ts';
 
 /** Objects of these classes have contents beyond their fields. */
 const CONTAINER = /^\[object (Map|Set|Promise|Error|RegExp)\]$/;
-/** Every shorter integer is exact. */
-const LONG_INTEGER = /(?:^|[\s:,[-])\d{16}/;
-const ESCAPE_QUOTE_OR_NUMBER = /\\.|"|-?\d[\d.e+-]*/gi;
 
 /** The path to a value and its kind, such as `.tags[0] (Set)`. */
 type Loss = string;
@@ -22,14 +20,9 @@ export function stringifyExactly(value: unknown): string {
 /** @throws if the text is not JSON, or has an integer whose digits would change if it were written back. */
 export function parseExactly(source: string): unknown {
   const value: unknown = JSON.parse(source);
-  if (!LONG_INTEGER.test(source)) return value;
-  let isInString = false;
-  for (const [token] of source.matchAll(ESCAPE_QUOTE_OR_NUMBER)) {
-    if (token === '"') isInString = !isInString;
-    else if (!isInString && /^-?\d{16,}$/.test(token) && String(Number(token)) !== token)
-      throw new RangeError(`JavaScript would change the integer ${token}. Use patch(), or a handle with as: 'text'.`);
-  }
-  return value;
+  const [rounded] = roundedIntegers(source);
+  if (rounded === undefined) return value;
+  throw new RangeError(`JavaScript would change the integer ${rounded}. Use patch(), or a handle with as: 'text'.`);
 }
 
 /** A replacer could do the same, but makes `JSON.stringify` several times slower. */

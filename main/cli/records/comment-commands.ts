@@ -10,6 +10,7 @@ import { show, showName, textOfLines } from '../output/table.ts';
 
 export async function comments(call: Invocation): Promise<ExitCode> {
   const thread = await call.api.comments(keyNamed(call));
+  await requireWhole(call, 'this list', thread);
   if (!thread.found) throw new CliError(2, 'There is no record with this key.');
   return call.print(thread, () => thread.comments.map(process.stdout.isTTY ? showInThread : showComment).join('\n'));
 }

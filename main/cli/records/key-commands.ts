@@ -21,6 +21,7 @@ import { decodeManifest, encodeManifest, storedTypeOf } from '../../base/formats
 import { CliError, type ExitCode } from '../exit-codes.ts';
 import { saveTo } from '../input/files.ts';
 import { requireSureMiss, requireWhole, warnOfGap } from '../output/gaps.ts';
+import { PAGE_ROWS_MAX, printsAll } from '../output/pages.ts';
 import { withProgress } from '../output/follow-job.ts';
 import { keyNamed, type Invocation } from '../invocation.ts';
 import { givenBody, receiveLarge, sendLarge, type LargeBody } from './large-files.ts';
@@ -103,7 +104,11 @@ function assignments(call: Invocation, option: 'set' | 'add'): readonly { field:
 }
 
 export async function movements(call: Invocation): Promise<ExitCode> {
-  const result = await call.api.movements({ ...keyNamed(call), limit: call.option('limit') });
+  const limit = printsAll(call) ? PAGE_ROWS_MAX : call.option('limit');
+  const result = await call.api.movements({ ...keyNamed(call), limit });
+  const isFull = printsAll(call) && result.movements.length >= PAGE_ROWS_MAX;
+  const omitted = isFull ? `At most ${PAGE_ROWS_MAX} movements are listed; add --limit.` : undefined;
+  await requireWhole(call, 'this list', { ...result, omitted });
   const rows = result.movements.map(({ at, field, amount, byName, byPerson }) => [
     at,
     field,

@@ -23,6 +23,8 @@ export interface CommentThread {
   readonly origins: readonly string[];
   /** Oldest first, including the replies. */
   readonly comments: readonly ThreadComment[];
+  /** This device was removed from the team. */
+  readonly maybeStale?: true;
 }
 
 export interface CommentName {

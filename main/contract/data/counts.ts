@@ -3,7 +3,11 @@ import type { KeyName } from './records.ts';
 
 export interface CountCalls {
   /** Lists who added to or took from the numbers of a record, newest first. */
-  movements: (params: KeyName & { readonly limit?: number }) => { readonly movements: readonly MovementInfo[] };
+  movements: (params: KeyName & { readonly limit?: number }) => {
+    readonly movements: readonly MovementInfo[];
+    /** This device was removed from the team. */
+    readonly maybeStale?: true;
+  };
 }
 
 export interface MovementInfo {

@@ -52,8 +52,9 @@ export interface QueryWarning {
     | 'LOOSE_SEARCH'
     | 'NO_PERSON'
     | 'CELLS_LEFT_OUT'
+    | 'ROUNDED'
     | 'TOO_LARGE';
   readonly message: string;
-  /** The page lacks records or cells for this reason, whichever devices are online. */
+  /** The page lacks records, cells or digits for this reason, whichever devices are online. */
   readonly omits?: true;
 }

@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { ApiError } from '../../contract/api-error.ts';
+import { markedIfRemoved } from '../../base/engine/access.ts';
 import { defineCalls, type EngineHost, engineOf, type Phone } from '../../base/engine/call.ts';
 import {
   dataBucket,
@@ -59,7 +60,8 @@ export const COMMENT_CALLS = defineCalls<CommentsHost>()({
     http: { method: 'GET', path: THREAD, summary: 'List the comments on a record' },
     phone: true,
     // Every window calls this after each event `comments`. A list of ids that arrives late causes another event.
-    handle: (host, name) => readThread(engineOf(host), name, { policy: 'local-miss' }),
+    handle: async (host, name) =>
+      markedIfRemoved(engineOf(host), await readThread(engineOf(host), name, { policy: 'local-miss' })),
   },
   addComment: {
     needs: 'editor',

@@ -1,10 +1,11 @@
 /** The call that lists movements. Additions are part of `patch`. */
 import * as v from 'valibot';
-import { defineCalls } from '../../base/engine/call.ts';
+import { markedIfRemoved } from '../../base/engine/access.ts';
+import { defineCalls, type EngineHost, engineOf } from '../../base/engine/call.ts';
 import { integer, keyName, optional } from '../../base/formats/schemas.ts';
 import type { Counts } from './counts.ts';
 
-export interface CountsHost {
+export interface CountsHost extends EngineHost {
   readonly session: { readonly counts: Pick<Counts, 'decideAddition' | 'movements' | 'self'> };
 }
 
@@ -20,6 +21,7 @@ export const COUNT_CALLS = defineCalls<CountsHost>()({
       query: { limit: 'number' },
     },
     phone: true,
-    handle: async (host, { limit = 100, ...name }) => ({ movements: await host.session.counts.movements(name, limit) }),
+    handle: async (host, { limit = 100, ...name }) =>
+      markedIfRemoved(engineOf(host), { movements: await host.session.counts.movements(name, limit) }),
   },
 });

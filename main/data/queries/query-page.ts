@@ -4,6 +4,7 @@ import type { Params, QueriedRecord, QueryPage, QueryWarning } from '../../contr
 import { withCurrentChoices } from '../../shared/columns/choices.ts';
 import { FormulaError } from '../../shared/formula/formula-error.ts';
 import { t } from '../../shared/messages/queries.ts';
+import { roundedIntegers } from '../../shared/rounded-integers.ts';
 import { inserted } from '../../shared/table/row-order.ts';
 import { rowFieldValue, type TableRow } from '../../shared/table/rows.ts';
 import { readSchema } from '../columns/schemas.ts';
@@ -90,7 +91,7 @@ function warningsOf({ warnings, sources, hasSkippedRows }: QuerySelection, reade
   if (reader.offline.gaps.maybeStale) warnings.set('MAYBE_STALE', t('maybeStale'));
   if (sources.hasLeftOut) warnings.set('CELLS_LEFT_OUT', t('cellsLeftOut'));
   const omits = (code: QueryWarning['code']): boolean =>
-    code === 'TOO_LARGE' || code === 'CELLS_LEFT_OUT' || (code === 'FORMULA_ERROR' && hasSkippedRows);
+    ['TOO_LARGE', 'CELLS_LEFT_OUT', 'ROUNDED'].includes(code) || (code === 'FORMULA_ERROR' && hasSkippedRows);
   return Array.from(warnings, ([code, message]) => ({ code, message, ...(omits(code) && { omits: true }) }));
 }
 
@@ -105,15 +106,22 @@ async function readPageRecords(
   const records: QueriedRecord[] = [];
   for (let chars = 0; records.length < page.length && chars < PAGE_CHARS;) {
     const some = page.slice(records.length, records.length + VALUES_AT_ONCE);
-    const read = await sources.evaluateEach(some, ({ record, row }) => ({ ...record, cells: cellsOf(row) }));
-    for (const { key, context, siblings, cells } of read) {
+    const read = await sources.evaluateEach(some, ({ record, row }) => ({
+      ...record,
+      text: row.text,
+      cells: cellsOf(row),
+    }));
+    for (const { key, context, siblings, text = '', cells } of read) {
       // Without a prototype, `packTokens` does not mistake a field named `context` for a token.
       const values = Object.create(null) as Record<string, unknown>;
       for (const [field, value] of cells) {
         if (value instanceof FormulaError) selection.warnOfError(key, value);
         if (value !== undefined) values[field] = value instanceof FormulaError ? null : value;
       }
-      chars += JSON.stringify(values).length;
+      const json = JSON.stringify(values);
+      const number = roundedIntegers(text).find((digits) => json.includes(String(Number(digits))));
+      if (number !== undefined) selection.warnings.set('ROUNDED', t('rounded', { key, number }));
+      chars += json.length;
       records.push({ key, values, context, siblings });
     }
   }

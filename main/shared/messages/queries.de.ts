@@ -17,6 +17,8 @@ export default {
 
     unreadable: 'Einige Einträge konnten nicht gelesen werden, etwa „{ $key }“ in { $bucket }.',
     tooLarge: 'JSON-Werte über 1 MiB wurden übersprungen, etwa „{ $key }“ in { $bucket }.',
+    rounded:
+      'Die Zahl { $number } in „{ $key }“ wurde gerundet. Lassen Sie das Feld weg, oder speichern Sie sie als Text.',
     maybeStale: 'Geräte, die offline sind, haben möglicherweise neuere Änderungen.',
     formulaError: 'Eine Formel hat für einige Einträge kein Ergebnis, etwa für „{ $key }“: { $reason }',
     readsKeys:

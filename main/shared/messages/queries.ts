@@ -13,6 +13,7 @@ export const t = translator('queries', {
 
   unreadable: 'Couldn’t read some records, such as “{ $key }” in { $bucket }.',
   tooLarge: 'JSON values over 1 MiB were skipped, such as “{ $key }” in { $bucket }.',
+  rounded: 'The number { $number } in “{ $key }” was rounded. Leave its field out, or store it as text.',
   maybeStale: 'Offline devices may have newer changes.',
   formulaError: 'A formula has no result for some records, such as “{ $key }”: { $reason }',
   readsKeys:

@@ -134,6 +134,7 @@ test('every read at a removed member fails', TIMEOUT, async () => {
   assert.equal((await run(member(1).dataDir, 'remove', 'm1', '--force')).code, 0);
   await soon(async () => assert.equal((await member(0).ask('GET', '/v1/status')).json().membership.status, 'removed'));
   const lists = [['ls'], ['conflicts'], ['search', 'bolt'], ['titles'], ['export', 'folder']];
+  lists.push(['comments', 'folder', 'row-1'], ['movements', 'folder', 'row-1']);
   for (const words of [...readsOf('folder'), ...lists, ['get', 'folder', 'absent'], ['watch', 'folder']]) {
     const { code, err } = await ringleaf(...words);
     assert.equal(code, 4, words.join(' '));

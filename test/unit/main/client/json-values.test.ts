@@ -1,5 +1,6 @@
 /** Values that JSON would change. */
 import assert from 'node:assert/strict';
+import { Readable } from 'node:stream';
 import { test } from 'node:test';
 import { inspect } from 'node:util';
 import { runInNewContext } from 'node:vm';
@@ -85,7 +86,12 @@ test('dates, `toJSON`, -0, undefined fields and plain fields of instances are st
 test('an integer whose digits would change is a BAD_VALUE, and stays as it is', async () => {
   await using client = await connect(address);
   const [json, text] = [client.bucket<object>('ids'), client.bucket('ids', { as: 'text', overwrite: true })];
-  for (const source of ['{"id":1234567890123456789}', '9007199254740993', '["\\\\", -9007199254740993]']) {
+  for (const source of [
+    '{"id":1234567890123456789}',
+    '9007199254740993',
+    '9007199254740993.0',
+    '["\\\\", -9007199254740993]',
+  ]) {
     await text.put('k', source);
     await assert.rejects(json.get('k'), { code: 'BAD_VALUE', message: /as: 'text'/ });
     await assert.rejects(
@@ -97,4 +103,14 @@ test('an integer whose digits would change is a BAD_VALUE, and stays as it is', 
   const exact = '[9007199254740992,"\\" 1234567890123456789",0.1234567890123456789,1234567890123456789e3]';
   await text.put('k', exact);
   assert.deepEqual(await json.get('k'), JSON.parse(exact));
+});
+
+test('a query fails if it would round an integer', async () => {
+  await using client = await connect(address);
+  await client
+    .bucket('serials', { as: 'text', contentType: 'application/json' })
+    .put('k', '{"id":1234567890123456789,"n":1}');
+  const rows = (options = {}) => Readable.from(client.bucket('serials').query(options)).toArray();
+  await assert.rejects(rows(), { code: 'PARTIAL_RESULT', message: /1234567890123456789/ });
+  assert.deepEqual((await rows({ fields: ['n'] }))[0].values, { n: 1 });
 });
