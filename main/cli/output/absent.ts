@@ -31,7 +31,7 @@ export function warnOfUnindexed(call: Invocation, { unindexed = [] }: Unindexed)
 
 /** Rewrites the query parameter that a refused read recommends as an option. */
 export function inOptionSpelling(message: string): string {
-  return message.replace(' r=one ', ' --r one ');
+  return message.replace(' r=one ', ' --r one ').replace(' fallback=true ', ' --fallback ');
 }
 
 /** Rethrows a quorum failure with the names of the devices that did not reply. */

@@ -7,6 +7,7 @@ import type { Params, WriteResult } from '../../contract/index.ts';
 import { optionalFlag, writeParams } from '../../base/formats/schemas.ts';
 import { writeKey, type WriteHost } from '../files/calls.ts';
 import { apartWriteId, replacesApart } from './disputes/one-sibling.ts';
+import { rethrowWithWriteAdvice } from './quorum-advice.ts';
 import { hasWrite } from './updates/attempts.ts';
 import { conditions, contextAfterConditions, isConditional } from './updates/conditions.ts';
 import type { Decision, Offer } from './updates/decision.ts';
@@ -33,7 +34,8 @@ export function putKey(
   signal?: AbortSignal,
 ): Promise<WriteResult> {
   const isPlain = !isConditional(params) && !isOverwrite(params) && params.keepApart !== true;
-  return isPlain ? writeKey(host, params, value) : putInTurn(host, params, value, signal);
+  const written = isPlain ? writeKey(host, params, value) : putInTurn(host, params, value, signal);
+  return isConditional(params) ? written : written.catch((error: unknown) => rethrowWithWriteAdvice(error, params));
 }
 
 async function putInTurn(

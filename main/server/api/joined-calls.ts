@@ -12,7 +12,7 @@ import { ApiError, httpErrorBody, statusOf } from '../../contract/api-error.ts';
 import type { JoinedAnswer, JoinedCall } from '../../contract/index.ts';
 import { withoutHiddenKeys } from '../../data/moves/hidden.ts';
 import { missingKey } from '../../data/records/missing-key.ts';
-import { rethrowWithAdvice } from '../../data/records/read-advice.ts';
+import { rethrowWithAdvice } from '../../data/records/quorum-advice.ts';
 import { JOINED_CALLS_MAX, SEND_SINGLY } from '../../shared/joined-calls.ts';
 import type { Dispatch } from './dispatch.ts';
 import { parseQueryParameters, parseWidening, READ_QUERY, WIDEN_QUERY, WRITE_QUERY } from './http/query.ts';

@@ -113,6 +113,13 @@ test('QP-107 a refused read names the option that reads anyway', TIMEOUT, async 
   assert.equal(cli('get', 'b', 'replaced', '--r', 'one').stdout, 'short');
 });
 
+test('a refused write names the option that writes anyway', TIMEOUT, () => {
+  const refused = cli('put', 'b', 'advised', 'x');
+  assert.equal(refused.status, 4);
+  assert.match(refused.stderr, / use --fallback to write /);
+  assert.equal(cli('put', 'b', 'advised', 'x', '--fallback').status, 0);
+});
+
 test('QP-132 a table is imported alone with fallback, and exported with reachable', TIMEOUT, async () => {
   const table = { headers: { 'content-type': 'text/csv' }, body: 'key,count\nnails,3\n' };
   const report = await ada().ask('POST', '/v1/buckets/table/import?fallback=true', table);

@@ -129,3 +129,8 @@ test('the error for an unencoded slash in a key says how to encode it', async ()
   for (const request of ['GET /buckets/b/key/a/b', 'POST /buckets/b/keys/a'])
     assert.doesNotMatch((await send(request)).json().message, /%2F/);
 });
+
+test('a route without a token refuses a body before it arrives', async () => {
+  const { status } = await ask(server.port, 'GET', '/healthz', { headers: { 'content-length': '100' } });
+  assert.equal(status, 400);
+});
