@@ -55,6 +55,11 @@ export class RingConfirmations {
     this.#contact = contact;
   }
 
+  /** Whether some peer has yet to confirm a change. */
+  get isWaiting(): boolean {
+    return this.#changes.some(({ confirmed }) => this.#team.peers().some((peer) => !confirmed.has(peer)));
+  }
+
   ringChanged({ current, pending }: PlacementSnapshot): void {
     const isBefore = (other: Omit<FormerRings, 'confirmed'>): boolean =>
       other.current.version === current.version && other.pending.version === pending.version;
@@ -98,21 +103,21 @@ export class RingConfirmations {
   /** Whether the peer may not know of a member that has gained the key, or is about to. */
   mayOverlookOwner(peer: MemberId, ref: KeyRef): boolean {
     const { placement, pendingPlacement } = this.#team;
-    return this.#changes.some(({ current, confirmed }) => {
+    return this.#changes.some(({ current, pending, confirmed }) => {
       if (confirmed.has(peer) || !this.#team.isSource(peer)) return false;
-      const former = this.#ownersIn(current, ref);
+      const known = [current, pending].flatMap((ring) => this.#ownersIn(ring, ref));
       return [placement, pendingPlacement].some((ring) =>
-        this.#ownersIn(ring, ref).some((one) => !former.includes(one)),
+        this.#ownersIn(ring, ref).some((one) => !known.includes(one)),
       );
     });
   }
 
-  /** Whether the peer may not know that it has stopped being an owner of the key. */
+  /** Whether the peer may not know that it loses the key. One that knows a pending ring also writes to its owners. */
   mayThinkItOwns(peer: MemberId, ref: KeyRef): boolean {
+    const owns = (ring: Placement): boolean => this.#ownersIn(ring, ref).includes(peer);
     return (
-      this.#changes.some(
-        ({ current, confirmed }) => !confirmed.has(peer) && this.#ownersIn(current, ref).includes(peer),
-      ) && !this.#ownersIn(this.#team.placement, ref).includes(peer)
+      this.#changes.some(({ current, pending, confirmed }) => !confirmed.has(peer) && owns(current) && owns(pending)) &&
+      !owns(this.#team.placement)
     );
   }
 

@@ -57,6 +57,7 @@ test('search, tags and titles cover the ring', async (t) => {
     for (const key of ['x', 'y', 'z']) await write(ada, key, key === 'z' ? '' : '#birch', folder);
     const { record } = await ada.call('addComment', { ...folder, key: 'z', text: 'birch' });
     await team.until(async () => assert.equal((await search({ q: 'birch' }, ben)).hits.length, 3));
+    await team.until(async () => assert.ok(ben.member.backend.activeSession.engine.holdsAll(folder.bucket)));
     team.network.shape('ben', { bytesPerSecond: 1e9, delayMs: 20, queueMs: 1_000 });
     const beganMs = team.clock.nowMs();
     const { hits, ...marks } = await search({ q: 'birch' }, ben);
