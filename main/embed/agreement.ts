@@ -32,6 +32,7 @@ function findUnfinishedWork(engine: Engine, peers: readonly Peer[]): readonly st
   if (engine.condition().awaitsFirstSync) work.push('waits for its first sync');
   const { owed, underWay } = engine.transfers();
   if (owed > 0 || underWay.length > 0) work.push('is transferring partitions');
+  if (engine.doubtsRing()) work.push('waits for the others to confirm the ring');
   return work;
 }
 
