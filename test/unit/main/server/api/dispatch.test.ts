@@ -7,7 +7,13 @@ import type { ApiEvent, ServerFrame } from '../../../../../main/contract/index.t
 import { openSession } from '../../../../../main/server/api/socket/frames.ts';
 import { ActivityLog } from '../../../../../main/server/status/activity.ts';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
-import { StoreReadOnlyError, type Command, type Notice, type Outcome } from '../../../../../p2p/index.ts';
+import {
+  DEFAULT_SETTINGS,
+  StoreReadOnlyError,
+  type Command,
+  type Notice,
+  type Outcome,
+} from '../../../../../p2p/index.ts';
 import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 import { VirtualClock } from '../../../../virtual-time.ts';
 
@@ -24,6 +30,7 @@ function fakeMember(answer: (command: Command) => Outcome) {
       return Promise.resolve(answer(command));
     },
     standing: () => ({ status: 'up', access: 'admin' }),
+    bucketSettings: () => DEFAULT_SETTINGS,
     onKeyChange: () => () => undefined,
     onNotice: (handler: (notice: Notice) => void) => {
       listeners.add(handler);
