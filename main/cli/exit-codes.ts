@@ -68,6 +68,11 @@ export class CliError extends Error {
   }
 }
 
+/** Rewrites the query parameter that a missed quorum recommends as an option. */
+export function inOptionSpelling(message: string): string {
+  return message.replace(' r=one ', ' --r one ').replace(' fallback=true ', ' --fallback ');
+}
+
 /** Ends a command with the error of a job. */
 export function jobError(error: ApiErrorBody, message = error.message): CliError {
   return new CliError(exitCodeOf(error.code), message, { code: error.code, body: JSON.stringify(error) });

@@ -6,7 +6,7 @@ import { codeOf } from '../../base/disk/local-file.ts';
 import type { Status } from '../../contract/index.ts';
 import { isTooOld, needsUpdate } from '../../shared/member-version.ts';
 import { toAscii } from '../output/ascii-json.ts';
-import { CliError, exitCodeOf, jobError } from '../exit-codes.ts';
+import { CliError, exitCodeOf, inOptionSpelling, jobError } from '../exit-codes.ts';
 
 export interface MemberRequest {
   readonly method?: string;
@@ -144,7 +144,11 @@ async function readErrorResponse(answer: IncomingMessage): Promise<CliError> {
   try {
     const failure = JSON.parse(body) as { code?: unknown; message?: unknown };
     const code = String(failure.code);
-    return new CliError(exitCodeOf(code), String(failure.message), { code, body });
+    const message = String(failure.message);
+    return new CliError(exitCodeOf(code), code === 'QUORUM_UNREACHABLE' ? inOptionSpelling(message) : message, {
+      code,
+      body,
+    });
   } catch {
     return new CliError(5, `the member responded with status ${answer.statusCode ?? 0}`);
   }

@@ -29,11 +29,6 @@ export function warnOfUnindexed(call: Invocation, { unindexed = [] }: Unindexed)
   for (const bucket of unindexed) call.warn(`${showName(bucket)} wasn't searched, because its indexing is off`);
 }
 
-/** Rewrites the query parameter that a refused read recommends as an option. */
-export function inOptionSpelling(message: string): string {
-  return message.replace(' r=one ', ' --r one ').replace(' fallback=true ', ' --fallback ');
-}
-
 /** Rethrows a quorum failure with the names of the devices that did not reply. */
 export async function refusedWithNames(call: Invocation, error: unknown): Promise<never> {
   if (!(error instanceof CliError) || error.api?.code !== 'QUORUM_UNREACHABLE') throw error;
@@ -42,5 +37,5 @@ export async function refusedWithNames(call: Invocation, error: unknown): Promis
     silent.length === 0
       ? ''
       : ` No response from devices that may have the key: ${await formatMemberNames(call, silent)}`;
-  throw new CliError(error.exitCode, inOptionSpelling(error.message) + names, error.api);
+  throw new CliError(error.exitCode, error.message + names, error.api);
 }

@@ -1,7 +1,6 @@
 /** The command that writes, deletes and reads many keys in one request. */
 import type { ApiErrorBody, BatchResult } from '../../contract/index.ts';
-import { inOptionSpelling } from '../output/absent.ts';
-import { exitCodeOf, type ExitCode } from '../exit-codes.ts';
+import { exitCodeOf, type ExitCode, inOptionSpelling } from '../exit-codes.ts';
 import type { Invocation } from '../invocation.ts';
 import { readJsonInput } from '../input/json-input.ts';
 import { readQuery, writeQuery } from './key-commands.ts';
