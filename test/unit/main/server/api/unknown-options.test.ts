@@ -61,11 +61,15 @@ test('every call refuses an unknown parameter', () =>
 test('every route refuses an unknown query parameter', () =>
   assertRefused(requestsOf(ROUTES, '?nonsense=1'), /^400 nonsense: unknown parameter. Remove it/));
 
-test('every route refuses an unknown field, unless its body is a value or a file', () => {
+test('every route refuses an unknown field, unless its body is a value or a file', async () => {
   const routes = ROUTES.filter(({ operation: { body = {} } }) =>
     Object.keys(body).every((type) => type === 'application/json'),
   );
-  return assertRefused(requestsOf(routes, '', JSON.stringify(UNKNOWN)), /^400 nonsense: .* Remove it/);
+  const withToken = routes.filter(({ operation }) => operation.isPublic !== true);
+  await assertRefused(requestsOf(withToken, '', JSON.stringify(UNKNOWN)), /^400 nonsense: .* Remove it/);
+  // These do not read the body, so they cannot name its field.
+  const withoutToken = routes.filter((route) => !withToken.includes(route));
+  await assertRefused(requestsOf(withoutToken, '', JSON.stringify(UNKNOWN)), /^400 This request takes no body/);
 });
 
 test('the client’s socket leaves a request with an unknown parameter to HTTP', async () => {
