@@ -9,7 +9,10 @@ import { type Device, formTeam, type VirtualTeam } from './virtual-team.ts';
 const bucket = 'Stock';
 const ROW = { bucket, key: 'Bell' };
 const CONTENT = { value: '{"price":1}', encoding: 'utf8', contentType: 'application/json' } as const;
-const PLAIN_REFUSAL = { code: 'QUORUM_UNREACHABLE', message: /\(copies saved: 1\)\.$/ };
+const PLAIN_REFUSAL = {
+  code: 'QUORUM_UNREACHABLE',
+  message: /\(copies saved: 1\)\. Bring more devices online, or use fallback=true to write to the reachable ones\.$/,
+};
 
 const transfersAt = async (device: Device) => (await device.call('status', {})).transfers;
 const put = (device: Device) => device.call('put', { bucket, key: device.name, ...CONTENT });
