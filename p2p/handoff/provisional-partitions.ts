@@ -4,16 +4,19 @@
  *
  *     pending ──► fetched ──► owner, provisional ──► a majority of the previous owners knows that, and delivers again
  *
+ * An owner that has lost rows is provisional too, until a majority of the owners, not counting itself, has delivered.
+ *
  * `partition-fetcher.ts` reports the ring changes, and saves this state together with its own.
  */
 import { INTERNAL_PREFIX } from '../buckets.ts';
 import { batchesOf } from '../kernel/batches.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { ask } from '../kernel/request-with-retry.ts';
-import { runTask, type Task } from '../kernel/task.ts';
+import { runTask, type Task, wait } from '../kernel/task.ts';
 import { append } from '../maps.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import type { Exchange } from '../repair/exchange.ts';
+import type { Scrub } from '../repair/scrub.ts';
 import { sharesPlacement } from '../repair/shared-placement.ts';
 import { type Scope, toCopiesSetting } from '../ring/scope.ts';
 import type { MemberId, PartitionId } from '../types.ts';
@@ -35,6 +38,11 @@ export const PROVISIONAL_BUCKET = `${INTERNAL_PREFIX}provisional`;
 /** The pause after a visit to a source. It doubles until the ring or the connection changes. */
 const PAUSE_MS = { first: 500, longest: 30_000 };
 
+export interface ProvisionalParts {
+  readonly exchange: Exchange;
+  readonly scrub: Pick<Scrub, 'check'>;
+}
+
 interface ProvisionalOptions {
   readonly onChange: () => void;
   /**
@@ -49,7 +57,7 @@ export class ProvisionalPartitions {
   transfers: readonly PendingTransfer[] = [];
   readonly #kernel: Kernel;
   readonly #team: TeamState;
-  readonly #exchange: Exchange;
+  readonly #parts: ProvisionalParts;
   readonly #onChange: () => void;
   readonly #isForEarlierRings: boolean;
   readonly #pauses = new Map<MemberId, { readonly untilMs: number; readonly nextMs: number }>();
@@ -58,12 +66,12 @@ export class ProvisionalPartitions {
   constructor(
     kernel: Kernel,
     team: TeamState,
-    exchange: Exchange,
+    parts: ProvisionalParts,
     { onChange, isForEarlierRings }: ProvisionalOptions,
   ) {
     this.#kernel = kernel;
     this.#team = team;
-    this.#exchange = exchange;
+    this.#parts = parts;
     this.#onChange = onChange;
     this.#isForEarlierRings = isForEarlierRings === true;
   }
@@ -81,7 +89,7 @@ export class ProvisionalPartitions {
     });
   }
 
-  /** Call after each ring change, with the partitions that it makes provisional. */
+  /** Call after each ring change or loss of rows, with the partitions that it makes provisional. */
   add(transfers: readonly PendingTransfer[]): void {
     this.transfers = [...this.transfers, ...transfers];
     this.#pauses.clear();
@@ -153,11 +161,13 @@ export class ProvisionalPartitions {
     due: ReadonlyMap<PartitionId, readonly PendingTransfer[]>,
   ): Task {
     const [{ peer }, partitions] = [visit, [...due.keys()]];
+    // Leaves that still include lost rows would equal the peer's.
+    if (!(yield* wait<boolean>((done) => this.#parts.scrub.check(partitions, done)))) return;
     const query = { kind: 'tree-roots', scope: { n: scope.n, bucket: PROVISIONAL_BUCKET }, partitions } as const;
     const reply = yield* ask(this.#kernel, peer, query);
     if (reply?.kind !== 'tree-roots-reply') return;
     const unproven = new Set(reply.owing);
-    yield* this.#exchange.sync({
+    yield* this.#parts.exchange.sync({
       peer,
       scope,
       partitions,
@@ -189,14 +199,16 @@ export class ProvisionalPartitions {
   }
 
   /** How many of these previous owners count towards their majority without a delivery. */
-  exempt(owners: readonly MemberId[]): number {
+  #exempt(owners: readonly MemberId[]): number {
+    const handedOver = owners.filter((owner) => this.#team.hasHandedOver(owner)).length;
+    // Otherwise this member is among the owners only if it has lost rows.
+    if (!this.#isForEarlierRings) return handedOver;
     // Both owners of a ring of two have acknowledged each write, so either one has it.
-    const spare = this.#isForEarlierRings && owners.length === 2 ? 1 : 0;
-    return spare + owners.filter((owner) => owner === this.#team.self || this.#team.hasHandedOver(owner)).length;
+    return handedOver + Number(owners.length === 2) + Number(owners.includes(this.#team.self));
   }
 
   #suffices(transfer: PendingTransfer, partition: PartitionId, delivered: FinishedSources): boolean {
-    const exempt = this.exempt(primariesOf(transfer, partition));
+    const exempt = this.#exempt(primariesOf(transfer, partition));
     return isTransferComplete(transfer, partition, this.#sources(transfer, partition), delivered, exempt);
   }
 

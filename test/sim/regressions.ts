@@ -260,5 +260,6 @@ export const REGRESSIONS: readonly Regression[] = [
     found: 'a fallback reported a key as missing before it had read its own copy',
   },
   { seed: 1804, found: 'test bug: I5 missed a write that reached its first disk in one commit with its replacement' },
+  { seed: 1115, found: 'AE-47: two owners that had lost a row formed an unmarked read quorum' },
   { seed: 2075, more: { large: true }, found: 'test bug: I8 allowed a large batch requests for only three copies' },
 ];

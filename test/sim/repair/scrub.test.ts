@@ -69,6 +69,32 @@ test('AE-13 a leaving device hands off rows that the other disk has lost', () =>
   assert.ok(disk.objects.has(id));
 });
 
+test('AE-47 after a loss of rows, reads are marked until the other owners have delivered', () => {
+  const lab = new Lab({ up: ['ada', 'ben', 'cleo'], config: { scrubIntervalMs: 3_600_000 } });
+  const reconnectCleo = lab.isolate('cleo');
+  assert.equal(lab.put(NOTES, 'key', 'acknowledged')?.kind, 'written');
+  const reconnectAda = lab.isolate('ada');
+  const ben = lab.member('ben');
+  ben.disk.objects.clear();
+  ben.feed({ kind: 'rows-lost' });
+  lab.run(1_000);
+  ben.crash();
+  ben.start();
+  reconnectCleo();
+  lab.run(60_000);
+  const read = () => {
+    const outcome = lab.ask('cleo', { kind: 'get', bucket: NOTES, key: 'key' });
+    return outcome?.kind === 'read' ? [outcome.siblings.length, outcome.isMaybeStale] : outcome;
+  };
+  assert.deepEqual(read(), [0, true]);
+
+  reconnectAda();
+  lab.until('ben has the partitions again', () => ben.node?.handoff.partitionFetcher.hasProvisional === false);
+  assert.equal(ben.disk.objects.size, 1);
+  lab.isolate('ada');
+  assert.deepEqual(read(), [1, false]);
+});
+
 test('AE-9 a scrub continues after a restart', () => {
   const { lab } = filled({ scrubIntervalMs: 500, scrubPauseMs: 60_000 });
   const scrubOf = () => lab.member('ben').node?.repair.scrub;
