@@ -1,6 +1,6 @@
 /** Counts pending work in the thread pool that `process.getActiveResourcesInfo` does not list. */
 import fs from 'node:fs';
-import { syncBuiltinESMExports } from 'node:module';
+import { createRequire, syncBuiltinESMExports } from 'node:module';
 import { createGzip } from 'node:zlib';
 
 /** The native part of a zlib stream. */
@@ -26,6 +26,17 @@ for (const name of ['readFile', 'writeFile', 'appendFile'] as const) {
   Object.assign(fs.promises, { [name]: tracked });
 }
 syncBuiltinESMExports();
+
+// LevelDB's native calls also cover the stores that a member opens by itself, such as an archive.
+const level = createRequire(import.meta.url)('classic-level/binding.js') as Record<
+  string,
+  (...args: unknown[]) => unknown
+>;
+for (const [name, real] of Object.entries(level))
+  level[name] = (...args) => {
+    const result = real(...args);
+    return result instanceof Promise ? trackUnlisted(result) : result;
+  };
 
 // A zlib stream may wait for its reader in the middle of a chunk, so only its native writes count. Each ends with the
 // callback that `init` has received, or with `close` after an error.
