@@ -126,6 +126,22 @@ export const GLOBAL_OPTIONS = ['data-dir', 'team', 'json'] as const;
 export const READING = ['r', 'sloppy', 'timeout-ms', 'reachable'] as const;
 export const CONDITIONS = ['if-match', 'if-absent'] as const;
 export const WRITING = ['write-id', 'w', 'fallback', 'sloppy', 'timeout-ms'] as const;
+/** The options of `import` that apply only to spreadsheets. */
+export const SHEET_OPTIONS = [
+  'sheet',
+  'header-row',
+  'separator',
+  'total-row',
+  'quoted-rows',
+  'on-conflict',
+  'edited-numbers',
+  'edited-texts',
+  'as-new',
+  'defaults',
+  'respelled',
+  'amounts',
+  'keep-text',
+] as const;
 
 export type OptionName = keyof typeof OPTIONS;
 type NamesWith<Shape> = { [Name in OptionName]: (typeof OPTIONS)[Name] extends Shape ? Name : never }[OptionName];

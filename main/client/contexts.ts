@@ -28,7 +28,7 @@ export interface Use {
   readonly end: (context?: string) => void;
 }
 
-/** What a client or a session remembers of its calls. */
+/** Tracks the keys that a client or a session has read or written. */
 export interface ContextMemory {
   /** Records a call that shows or changes a value, but leaves no context. */
   note?(id: string): void;

@@ -1,6 +1,6 @@
 /** Declares the commands for tables, notes, comments, import and export. */
 import { defineCommand, type CommandGroup } from '../command.ts';
-import { CONDITIONS, WRITING } from '../options.ts';
+import { CONDITIONS, SHEET_OPTIONS, WRITING } from '../options.ts';
 
 export const CONTENT_GROUPS: readonly CommandGroup[] = [
   {
@@ -227,21 +227,9 @@ command twice has no further effect.`,
           'type',
           'bucket',
           'key',
-          'sheet',
-          'header-row',
-          'separator',
-          'total-row',
-          'quoted-rows',
-          'on-conflict',
-          'edited-numbers',
-          'edited-texts',
+          ...SHEET_OPTIONS,
           'titles',
-          'as-new',
-          'defaults',
           'code-page',
-          'respelled',
-          'amounts',
-          'keep-text',
           'prefix',
           'fallback',
           'undo',

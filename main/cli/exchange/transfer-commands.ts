@@ -18,6 +18,7 @@ import { withProgress, warnOfStaleLinks } from '../output/follow-job.ts';
 import { holdsFiles, importFiles, printReport, refuseForeignJson, undoImportCommand } from './import-files.ts';
 import { refuseOptions } from '../input/unsupported-options.ts';
 import type { Invocation } from '../invocation.ts';
+import { SHEET_OPTIONS } from '../options.ts';
 import { at, type MemberRequest, orAdvice } from '../connection/member-client.ts';
 import { warnOfNoBucket } from '../output/no-bucket.ts';
 import { shellWord } from '../../base/formats/shell-word.ts';
@@ -34,21 +35,6 @@ const BACKUP_NAME = /\.(?:jsonl|ndjson|json)$/i;
 const EMPTY_TABLE_BYTES_MAX = 4_096;
 /** The name of the key field in backup lines. */
 const KEY_NAME = 'key';
-const SHEET_OPTIONS = [
-  'sheet',
-  'header-row',
-  'separator',
-  'total-row',
-  'quoted-rows',
-  'on-conflict',
-  'edited-numbers',
-  'edited-texts',
-  'as-new',
-  'defaults',
-  'respelled',
-  'amounts',
-  'keep-text',
-] as const;
 const UNDO_LACKS = [
   ...SHEET_OPTIONS,
   'file',

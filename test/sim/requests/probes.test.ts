@@ -1,4 +1,4 @@
-/** What 0.10 sends to find out which messages a peer understands, and what it sends until it knows. */
+/** Members answer the probes of 0.10, and the messages that it sends until a probe has succeeded. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { keyRef } from '../../../p2p/ring/position.ts';

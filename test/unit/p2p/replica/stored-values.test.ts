@@ -1,4 +1,4 @@
-/** What search, reminders, links, lists and backups derive from a stored object agrees with a read of it. */
+/** Search, reminders, links, lists and backups derive the same values from a stored object as a read does. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { utf8Decode, utf8Encode } from '../../../../p2p/bytes/utf8.ts';
