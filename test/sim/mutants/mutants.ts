@@ -568,7 +568,10 @@ export const MUTANTS: readonly Mutant[] = [
     caughtBy: ['I5'],
     atSeed: 1,
     tamper: {
-      message: (message) => (message.kind === 'versions' || message.kind === 'versions-offer' ? undefined : message),
+      message(message) {
+        if (message.kind === 'versions-offer') return { ...message, keys: [] };
+        return message.kind === 'versions' ? undefined : message;
+      },
     },
     more: focused({ ringChanges: 3, keys: 30, mix: mixOf({ merge: 1 }) }, 1),
   },
