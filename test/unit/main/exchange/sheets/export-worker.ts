@@ -5,7 +5,7 @@
 import { parentPort, workerData } from 'node:worker_threads';
 import { sheetExport } from '../../../../../main/exchange/sheets/sheet-export.ts';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
-import type { Command, Outcome } from '../../../../../p2p/index.ts';
+import { type Command, DEFAULT_SETTINGS, type Outcome } from '../../../../../p2p/index.ts';
 import { EMPTY_CONTEXT } from '../../../../../p2p/causality/causal-context.ts';
 import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 
@@ -51,6 +51,7 @@ const engine = {
   clock: systemClock,
   teamId: 'team',
   execute: (command: Command) => Promise.resolve(execute(command)),
+  bucketSettings: () => DEFAULT_SETTINGS,
   members: () => [],
   standing: () => ({ status: 'up' }),
 } as unknown as Engine;
