@@ -15,6 +15,7 @@ import { ByteWriter } from '../bytes/byte-writer.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import { quorumSize } from '../quorum/quorum-size.ts';
 import { Placement } from '../ring/placement.ts';
+import type { RingMember } from '../ring/ring-member.ts';
 import { type Scope, toCopiesSetting } from '../ring/scope.ts';
 import type { MemberId, PartitionId } from '../types.ts';
 import { bytes, flag, struct, wireList, wireText } from '../wire/schema.ts';
@@ -22,7 +23,7 @@ import { SAVED_DELIVERIES } from './deliveries.ts';
 import { decodeTransferState, encodeTransferState } from './pending-transfers-codec.ts';
 import type { PendingTransfer, PlacementSnapshot } from './pending-transfers.ts';
 import type { ProvisionalPartitions } from './provisional-partitions.ts';
-import { hasMovedMember } from './ring-confirmations.ts';
+import { hasMovedMember, type RingConfirmations } from './ring-confirmations.ts';
 import { allPartitions } from './store-check.ts';
 
 export const EARLIER_RINGS_ROW = 'ownership/earlier-rings/1';
@@ -47,6 +48,7 @@ const SAVED = struct({
 export class EarlierRings {
   readonly provisional: ProvisionalPartitions;
   readonly #team: TeamState;
+  readonly #confirmations: RingConfirmations;
   /** A new or restored store learns of old changes until it first has the same records as a peer. */
   #isLearning = false;
   /** The departures that this member knew at the last change. A device may come and go while this one is off. */
@@ -60,8 +62,9 @@ export class EarlierRings {
   /** Keeps the computed preference lists for the next change. */
   #rings: readonly Placement[] = [];
 
-  constructor(team: TeamState, provisional: ProvisionalPartitions) {
+  constructor(team: TeamState, provisional: ProvisionalPartitions, confirmations: RingConfirmations) {
     this.#team = team;
+    this.#confirmations = confirmations;
     this.provisional = provisional;
   }
 
@@ -90,17 +93,21 @@ export class EarlierRings {
 
   /**
    * A member record shows only the latest weight and zone, so a new owner may have missed the previous ring. Its owners
-   * therefore become provisional in each partition that gains an owner.
+   * therefore become provisional in each partition that gains an owner, until that one has confirmed the move.
    */
   afterMove(previous: Placement): readonly PendingTransfer[] {
     const team = this.#team;
-    if (previous.version === team.placement.version || !hasMovedMember(team, previous)) return [];
+    if (previous.version === team.placement.version) return [];
+    const isMove = hasMovedMember(team, previous);
+    const unaware = isMove ? [team.self, ...team.peers()] : this.#confirmations.unawareOfMove();
+    if (unaware.length === 0) return [];
     return team.classes().map((scope) => {
       const ownersIn = (ring: Placement, partition: PartitionId): readonly MemberId[] =>
         ring.preferenceList(partition, toCopiesSetting(scope)).primaries;
       const partitions = allPartitions(team).filter((partition) => {
         const earlier = ownersIn(previous, partition);
-        return earlier.includes(team.self) && !isSubset(ownersIn(team.placement, partition), earlier);
+        const gaining = ownersIn(team.placement, partition).filter((owner) => !earlier.includes(owner));
+        return earlier.includes(team.self) && gaining.some((owner) => unaware.includes(owner));
       });
       return { scope, source: previous, sourceClass: scope.n, partitions: new Set(partitions) };
     });
@@ -194,19 +201,13 @@ export class EarlierRings {
           partitions.add(partition);
         }
       }
-      return [
-        ...transfers,
-        ...this.searches(
-          scope,
-          rings.filter(({ version }) => !covered.has(version)),
-        ),
-      ];
+      return [...transfers, ...this.searches(scope, rings)];
     });
   }
 
   /**
    * If a ring has lost a whole write quorum, a write survives only where it had been fetched meanwhile. Every other
-   * current owner must then deliver, each as a ring of its own.
+   * current owner must then deliver, each as a ring of its own, and so must a recent owner that has no weight now.
    */
   searches(scope: Scope, rings: readonly Placement[]): readonly PendingTransfer[] {
     const team = this.#team;
@@ -218,12 +219,21 @@ export class EarlierRings {
         return 2 * primaries.filter((owner) => team.isLost(owner)).length > primaries.length;
       }),
     );
-    return team.placement.members.map((owner) => ({
+    const search = (holder: RingMember, partitions: readonly PartitionId[]): PendingTransfer => ({
       scope,
-      source: new Placement([owner], team.partitions),
+      source: new Placement([holder], team.partitions),
       sourceClass: scope.n,
-      partitions: new Set(orphaned.filter((partition) => team.placement.isPrimary(owner.member, partition, n))),
-    }));
+      partitions: new Set(partitions),
+    });
+    const ownedBy = (member: MemberId) =>
+      orphaned.filter((partition) => team.placement.isPrimary(member, partition, n));
+    const weightless = this.#recent
+      .flatMap((member) => (team.isSource(member) ? (team.roster.get(member) ?? []) : []))
+      .filter(({ weight }) => weight === 0);
+    return [
+      ...team.placement.members.map((owner) => search(owner, ownedBy(owner.member))),
+      ...weightless.map((record) => search({ ...record, weight: 1 }, ownedBy(team.self))),
+    ];
   }
 
   /** A newcomer knows only the ring before its join. The owners that remain from earlier rings fetch in its place. */
@@ -233,8 +243,9 @@ export class EarlierRings {
 
   /** The sets of changes by which an earlier ring may differ. `quorum/ring-overlap.ts` covers the rings still to come. */
   combinations(): readonly (readonly MemberId[])[] {
-    const { placement, pendingPlacement, self } = this.#team;
-    const recent = this.#recent;
+    const { placement, pendingPlacement, self, roster } = this.#team;
+    // A member without weight changes no ring, so its combinations would be rings that are still to come.
+    const recent = this.#recent.filter((member) => roster.get(member)?.weight !== 0);
     const unfinished = placement.differingMembers(pendingPlacement).filter((one) => !recent.includes(one));
     const affordable = Math.floor(
       Math.log2(Math.min(RING_MEMBERS_MAX / placement.members.length, RING_PARTITIONS_MAX / placement.partitions)),

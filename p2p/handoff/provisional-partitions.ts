@@ -130,6 +130,8 @@ export class ProvisionalPartitions {
         yield* this.#fetch(visit, scope, new Map(batch));
       this.#prune();
     }
+    // A source without weight leaves without changing the ring.
+    this.#prune();
     const pauseMs = this.#pauses.get(peer)?.nextMs ?? PAUSE_MS.first;
     const nextMs = Math.min(2 * pauseMs, PAUSE_MS.longest);
     this.#pauses.set(peer, { untilMs: this.#kernel.now.nowMs + pauseMs, nextMs });
@@ -199,7 +201,7 @@ export class ProvisionalPartitions {
   }
 
   /** How many of these previous owners count towards their majority without a delivery. */
-  #exempt(owners: readonly MemberId[]): number {
+  exempt(owners: readonly MemberId[]): number {
     const handedOver = owners.filter((owner) => this.#team.hasHandedOver(owner)).length;
     // Otherwise this member is among the owners only if it has lost rows.
     if (!this.#isForEarlierRings) return handedOver;
@@ -208,7 +210,7 @@ export class ProvisionalPartitions {
   }
 
   #suffices(transfer: PendingTransfer, partition: PartitionId, delivered: FinishedSources): boolean {
-    const exempt = this.#exempt(primariesOf(transfer, partition));
+    const exempt = this.exempt(primariesOf(transfer, partition));
     return isTransferComplete(transfer, partition, this.#sources(transfer, partition), delivered, exempt);
   }
 

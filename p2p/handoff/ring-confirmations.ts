@@ -77,6 +77,12 @@ export class RingConfirmations {
     return true;
   }
 
+  /** The peers that have yet to confirm a change of weight, zone or machine. */
+  unawareOfMove(): readonly MemberId[] {
+    const moves = this.#changes.filter(({ current }) => hasMovedMember(this.#team, current));
+    return this.#team.peers().filter((peer) => moves.some(({ confirmed }) => !confirmed.has(peer)));
+  }
+
   /** Whether a majority of the key's former owners may still answer reads without a mark. */
   hasUninformedQuorum(ref: KeyRef): boolean {
     return this.#changes.some((change) => this.#isQuorum(change, ref, this.#uninformed(change, ref)));

@@ -37,6 +37,21 @@ test('TR-40 TR-41 a displaced owner keeps its doubt, and so does the only owner'
     '5 keys ab:Fa ce bc:Db de df:Jf df df:Rb ef cf:Rc df de:Fd ef',
   ]));
 
+test('TR-47 a change of weight beside departures leaves no read unmarked', () =>
+  playAll([
+    '4 keys ade:Je ade ade:Za abd abe:Fe ab',
+    '4 keys abc:Fa bc bc:Zb bd bc:Fc bd',
+    '5 keys ab:Wa ad bd:Rb cd ac:Wa ae',
+  ]));
+
+test('TR-47 changes of weight settle beside a dead device, also if a member without weight leaves', () =>
+  playAll([
+    '4 keys ad:Da bd:Wb cd:Wc',
+    '5 keys ae:Wa ae:Da be:Zb',
+    '4 keys ad:Za ad:La bd:Db',
+    '5 keys abcd:Da abcd be:Zb be:Lb',
+  ]));
+
 test('TR-40 a circle of provisional owners settles', () =>
   playAll(['3 keys bd:Jd ad ade:Je abe abe:De ab adf:Jf adf adfg:Jg abfg']));
 
