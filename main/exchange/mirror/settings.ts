@@ -4,12 +4,12 @@ import type { Store } from '../../../p2p/index.ts';
 import { savedRows, type SavedRows } from '../../base/runtime/saved.ts';
 import { storedMarks } from '../../data/folder-moves/routes.ts';
 
-/** The format of all rows of a mirror. Format 2 adds only optional fields, so its rows keep the names of format 1. */
-export const MIRROR_FORMAT = 2;
+/** The format of all rows of a mirror. Later formats differ only in optional fields, and keep the row names of format 1. */
+export const MIRROR_FORMAT = 3;
 
 const schema = v.object({
   /** Absent in format 1. */
-  format: v.optional(v.literal(MIRROR_FORMAT)),
+  format: v.optional(v.picklist([2, MIRROR_FORMAT])),
   bucket: v.string(),
   /** The moves of the bucket that the mirror has followed, or that came before it. */
   marks: v.optional(storedMarks),
