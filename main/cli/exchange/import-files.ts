@@ -12,6 +12,7 @@ import { decodeText } from '../../shared/decode-text.ts';
 const JSON_BYTES_MAX = 64 * 1024 ** 2;
 const REASONS: Readonly<Record<LeftOutReason, string>> = {
   system: 'a system file',
+  ignored: 'excluded by .gitignore or .ringleafignore; "!PATH" in .ringleafignore includes it',
   deleted: 'deleted in its app',
   encrypted: 'encrypted',
   missing: 'missing from the export',

@@ -180,6 +180,7 @@ export type ImportApp = 'files' | 'ringleaf' | 'notion' | 'evernote' | 'joplin' 
 
 /**
  * - `system`: a file of the operating system or an app's settings, such as `.DS_Store`.
+ * - `ignored`: a `.gitignore` or `.ringleafignore` excludes this file or folder.
  * - `deleted`: in the other app's trash.
  * - `encrypted`: needs the other app's password.
  * - `missing`: named by a note, but absent from the export.
@@ -197,6 +198,7 @@ export type ImportApp = 'files' | 'ringleaf' | 'notion' | 'evernote' | 'joplin' 
  */
 export type LeftOutReason =
   | 'system'
+  | 'ignored'
   | 'deleted'
   | 'encrypted'
   | 'missing'

@@ -4,6 +4,7 @@
 import * as v from 'valibot';
 import * as valid from '../../data/columns/validation.ts';
 import { ApiError } from '../../contract/api-error.ts';
+import { GIT_IGNORE } from '../../base/disk/git-ignore.ts';
 import { isFileType } from '../../base/formats/manifest.ts';
 import { typeOfName } from '../../base/formats/name-type.ts';
 import { contentType, integer, key, list, optional, userBucket } from '../../base/formats/schemas.ts';
@@ -91,12 +92,13 @@ export function impliedType(path: string): string {
   return typeOfName(path.replace(/\.markdown$/i, '.md'), undefined) ?? DEFAULT_CONTENT_TYPE;
 }
 
-/** Whether an import without a manifest might unpack or convert these files, or take them for another app's export. */
+/** Whether an import without a manifest might unpack, convert or skip these files, or take them for an app's export. */
 export function mayBeMistaken(paths: readonly string[], isZip: boolean): boolean {
   const has = (pattern: RegExp): boolean => paths.some((path) => pattern.test(path));
   const top = /^[^/]+\//.exec(paths[0] ?? '')?.[0];
   // An import drops the folder that wraps all files of an archive.
   if (isZip && top !== undefined && paths.every((path) => path.startsWith(top))) return true;
+  if (paths.some((path) => `/${path}`.endsWith(`/${GIT_IGNORE}`))) return true;
   return has(NAMED_BY_ID) || (isZip && has(PACKAGE_PART)) || (has(CONVERTED) && !has(/\.md$/i));
 }
 

@@ -59,6 +59,9 @@ test('a dropped folder is previewed, imported and undone', TIMEOUT, async () => 
     'Attachments/bed.svg': PICTURE,
     '.DS_Store': 'litter',
     '.obsidian/app.json': '{}',
+    '.gitignore': '.*\nDrafts/\n',
+    '.env': 'secret',
+    'Drafts/Pond.md': 'Deep',
   });
   const opened = await stage.open('#/keys');
   const { page } = opened;
@@ -74,6 +77,8 @@ test('a dropped folder is previewed, imported and undone', TIMEOUT, async () => 
   assert.deepEqual(await page.getByTestId('import-count').allInnerTexts(), ['2 notes', '1 image']);
   await page.locator('[data-reason=system] summary').click();
   await page.locator('[data-reason=system]').getByText('.DS_Store').waitFor();
+  await page.locator('[data-reason=ignored] summary').click();
+  assert.deepEqual(await page.locator('[data-reason=ignored] li').allInnerTexts(), ['.env', '.gitignore', 'Drafts']);
   await checkScreen(page, 'moving-in-preview');
   assert.deepEqual(await keysIn('Garden'), []);
   await page.getByTestId('import-folder-name').fill('Allotment');

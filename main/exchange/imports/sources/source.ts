@@ -1,7 +1,7 @@
 /**
  * Turns the given files and folders into the `Source` that readers see:
  *
- *     list ─► open archives, if nothing else was given ─► drop a wrapping folder ─► check names ─► sort
+ *     list ─► open archives, if nothing else was given ─► drop a wrapping folder ─► filter ─► sort
  */
 import { realpath, stat } from 'node:fs/promises';
 import { basename, join, sep } from 'node:path';
@@ -18,6 +18,7 @@ import { MANIFEST_NAME } from '../../exports/manifest.ts';
 import type { ReadContext } from '../reader.ts';
 import { ArchiveError, gunzipped, listTar, listZip, refuseBomb, type Archive } from './archives.ts';
 import { diskEntry, unreadableFileError, type Entry, type FileEntry } from './entry.ts';
+import { withoutIgnored } from './ignored.ts';
 import { formatOfFile } from './recognize.ts';
 import type { ZipNames } from './zip-names.ts';
 
@@ -50,6 +51,15 @@ const ZIP_NAME = /\.zip$/i;
 
 /** @throws ApiError `BAD_REQUEST` or `VALUE_TOO_LARGE`, with the cause. */
 export async function listSource(given: Given, ports: Ports): Promise<Listing> {
+  const entries = await listEntries(given, ports);
+  const isSafe = ({ path }: Entry): boolean => segmentsOf(path).length > 0 && !segmentsOf(path).includes('..');
+  const unsafe = entries.filter((entry) => !isSafe(entry));
+  const normalized = entries.filter(isSafe).map((entry) => ({ ...entry, path: segmentsOf(entry.path).join('/') }));
+  const { files, leftOut } = checked(await withoutIgnored(normalized, ports.onProgress));
+  return { files, leftOut: unsafe.map(({ path }): LeftOutFile => ({ name: path, reason: 'name' })).concat(leftOut) };
+}
+
+async function listEntries(given: Given, ports: Ports): Promise<readonly Entry[]> {
   if ('uploads' in given) {
     const entries = given.uploads.map(({ path, onDisk, size, modifiedMs }) =>
       diskEntry(ports.files, path, onDisk, size, modifiedMs),
@@ -59,7 +69,7 @@ export async function listSource(given: Given, ports: Ports): Promise<Listing> {
       ...entries.filter(({ path }) => !unread.has(path)),
       ...Array.from(unread, (path): Entry => ({ path, leftOut: 'damaged' })),
     ];
-    return checked((await opened(all, ports)) ?? all);
+    return (await opened(all, ports)) ?? all;
   }
   const dataDirs = await Promise.all(allDataDirs(given.dataDir).map((dir) => realpath(dir).catch(() => dir)));
   const isPrivate = (path: string): boolean => dataDirs.some((dir) => (path + sep).startsWith(dir + sep));
@@ -76,14 +86,14 @@ export async function listSource(given: Given, ports: Ports): Promise<Listing> {
           entries.push({ ...entry, path: folder + entry.path });
           ports.onProgress();
         }
-        if (folder === '') return checked(entries);
+        if (folder === '') return entries;
       } else if (found.isFile()) entries.push(diskEntry(PLAIN_FILES, name, path, found.size, found.mtimeMs));
       else entries.push({ path: name, leftOut: 'unsupported' });
     } catch (error) {
       if (given.paths.length === 1 || isMissing(error)) throw unreadableFileError(path, error);
       entries.push({ path: basename(path), leftOut: 'damaged' });
     }
-  return checked((await opened(entries, ports)) ?? entries);
+  return (await opened(entries, ports)) ?? entries;
 }
 
 async function* entriesBelow(root: string, isPrivate: (path: string) => boolean): AsyncGenerator<Entry, void> {
@@ -166,7 +176,7 @@ function segmentsOf(path: string): readonly string[] {
     .filter((name) => name !== '' && name !== '.');
 }
 
-/** Leaves out litter, lock files, placeholders and unsafe names, and numbers equal names. */
+/** Leaves out litter, lock files and placeholders, and numbers equal names. */
 function checked(entries: readonly Entry[]): Listing {
   const leftOut: LeftOutFile[] = [];
   const litter = new Set<string>();
@@ -175,16 +185,14 @@ function checked(entries: readonly Entry[]): Listing {
   // In an export of Ringleaf, any such name was a key.
   const isExport = entries.some(({ path }) => basename(path) === MANIFEST_NAME);
   for (const entry of entries) {
-    const names = segmentsOf(entry.path);
-    const path = names.join('/');
+    const { path } = entry;
     const evicted = isExport ? undefined : evictedPathOf(path);
-    if (names.length === 0 || names.includes('..')) leftOut.push({ name: entry.path, reason: 'name' });
-    else if (isLitter(path)) litter.add(litterIn(names));
+    if (isLitter(path)) litter.add(litterIn(path.split('/')));
     else if ('leftOut' in entry) leftOut.push({ name: path, reason: entry.leftOut });
     else if (evicted !== undefined) leftOut.push({ name: evicted, reason: 'placeholder' });
     else if (!isExport && isDisposable(basename(path))) litter.add(path);
-    else if (files.has(path)) repeated.push({ ...entry, path });
-    else files.set(path, { ...entry, path });
+    else if (files.has(path)) repeated.push(entry);
+    else files.set(path, entry);
   }
   const numbers = new Map<string, number>();
   for (const entry of repeated) {

@@ -19,10 +19,11 @@
     encoding: 8,
     format: 9,
     text: 10,
-    link: 11,
-    view: 12,
-    deleted: 13,
-    system: 14,
+    ignored: 11,
+    link: 12,
+    view: 13,
+    deleted: 14,
+    system: 15,
   };
 
   let { of }: { of: FileImport } = $props();

@@ -178,6 +178,10 @@ export default {
       [one] 1 Ansicht wird als Liste mit Links zu ihren Zeilen importiert
      *[other] { $count } Ansichten werden als Listen mit Links zu ihren Zeilen importiert
     }`,
+    leftOut_ignored: `{ $count ->
+      [one] 1 Element ist durch .gitignore oder .ringleafignore ausgeschlossen
+     *[other] { $count } Elemente sind durch .gitignore oder .ringleafignore ausgeschlossen
+    }`,
     leftOut_link: `{ $count ->
       [one] 1 Element ist eine Verknüpfung zu einem anderen Speicherort
      *[other] { $count } Elemente sind Verknüpfungen zu anderen Speicherorten

@@ -175,6 +175,10 @@ export const t = translator('importing', {
     [one] 1 view is imported as a list of links to its rows
    *[other] { $count } views are imported as lists of links to their rows
   }`,
+  leftOut_ignored: `{ $count ->
+    [one] 1 item is excluded by .gitignore or .ringleafignore
+   *[other] { $count } items are excluded by .gitignore or .ringleafignore
+  }`,
   leftOut_link: `{ $count ->
     [one] 1 item is a shortcut to another location
    *[other] { $count } items are shortcuts to other locations

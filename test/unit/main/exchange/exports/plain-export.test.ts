@@ -65,12 +65,13 @@ test('a file on offline devices is listed in the export', async () => {
   assert.deepEqual((await imported(tree, 'shed')).values, [value('a.md', '')]);
 });
 
-test('files that an import would unpack or convert get a manifest', async () => {
+test('files that an import would unpack, convert or skip get a manifest', async () => {
   const word = 'application/vnd.openxmlformats-officedocument.wordprocessingml.document';
   for (const only of [
     value('Letter.docx', '', word),
     value('old.zip', '', 'application/zip'),
     value('Projects/Plan.md', ''),
+    value('.gitignore', '*', 'application/octet-stream'),
     value('Plan.markdown', '', 'application/octet-stream'),
     value(`Plan ${'a'.repeat(32)}.md`, '# Plan'),
   ]) {
