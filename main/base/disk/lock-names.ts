@@ -11,6 +11,8 @@ interface Convention {
 
 const ANY = /^/;
 const INDESIGN = /\.indd$/i;
+/** InDesign keeps this many characters of a document's name in its lock. */
+const INDESIGN_STEM_CHARS = 18;
 
 const CONVENTIONS: readonly Convention[] = [
   // LibreOffice
@@ -35,8 +37,10 @@ const CONVENTIONS: readonly Convention[] = [
   {
     documents: INDESIGN,
     locks: /\.idlk$/,
-    namesOf: (_, stem, listed) =>
-      listed.filter((lock) => /\.idlk$/i.test(lock) && fold(lock).startsWith(fold(`~${stem}~`))),
+    namesOf: (_, stem, listed) => {
+      const starts = inDesignStemsOf(stem).map((one) => fold(`~${one}~`));
+      return listed.filter((lock) => /\.idlk$/i.test(lock) && starts.some((start) => fold(lock).startsWith(start)));
+    },
   },
 ];
 const LOCKS = new RegExp(CONVENTIONS.map(({ locks }) => locks.source).join('|'), 'i');
@@ -55,6 +59,12 @@ export function hasRandomLockName(document: string): boolean {
 /** Whether a file may be among the `lockNamesOf` another. It says nothing about whether the file is shared. */
 export function isLockFile(path: string): boolean {
   return LOCKS.test(path);
+}
+
+/** An accented letter is two characters on macOS. A space at the cut may be dropped. */
+function inDesignStemsOf(stem: string): readonly string[] {
+  const shortened = ['NFC', 'NFD'].map((form) => stem.normalize(form).slice(0, INDESIGN_STEM_CHARS));
+  return [stem, ...shortened, ...shortened.map((one) => one.trimEnd())];
 }
 
 function fold(name: string): string {

@@ -6,6 +6,7 @@ import { within, type Clock } from '../../../base/runtime/clock.ts';
 import { groupBy } from '../../../shared/group-by.ts';
 import type { OpenFiles } from '../ports.ts';
 import { readLsofDescriptors, readProcDescriptors, type Descriptor } from './descriptors.ts';
+import { isOpenOnWindows } from './exclusive-open.ts';
 import { readRecordLocks } from './record-locks.ts';
 
 /** A process with a file on an unreachable server can block the answer. */
@@ -32,6 +33,7 @@ async function query(root: string, names: ReadonlySet<string>, signal: AbortSign
   const statOf = (path: string) => lstat(join(root, path), { bigint: true }).catch(unless('ENOENT', 'ENOTDIR'));
   return {
     async accessTo(path) {
+      if (process.platform === 'win32') return isOpenOnWindows(join(root, path)) ? 'write' : undefined;
       const file = await statOf(path);
       const descriptors = file && byInode.get(`${file.dev} ${file.ino}`);
       return descriptors && (descriptors.some(({ isWritable }) => isWritable) ? 'write' : 'read');
@@ -43,7 +45,7 @@ async function query(root: string, names: ReadonlySet<string>, signal: AbortSign
   };
 }
 
-/** Windows needs no list, because it refuses to rename an open file. */
+/** Windows has no list. Each file is probed there instead. */
 async function readDescriptors(names: ReadonlySet<string>, signal: AbortSignal): Promise<readonly Descriptor[]> {
   if (process.platform === 'linux') return readProcDescriptors(names, signal);
   return process.platform === 'darwin' ? readLsofDescriptors('/usr/sbin/lsof', signal) : [];

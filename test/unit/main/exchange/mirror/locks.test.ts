@@ -239,9 +239,17 @@ test('later saves after a release are not merged over the moved version that the
   assert.deepEqual(await mirrored.keys(), { 'b.md': ['ada 2\n\none\n\ntwo\n', 'one\n\nben\n\ntwo\n\nend\n'] });
 });
 
+const LONG_LOCK = '~annual report 2026~0kjyv(.idlk';
 const PROGRAMS = [
   { program: 'InDesign', document: 'd/Flyer.indd', lock: 'd/~flyer~7qe2m(.idlk', isShared: false },
   { program: 'InDesign, in capitals', document: 'flyer.INDD', lock: '~FLYER~7QE2M(.IDLK', isShared: false },
+  { program: 'InDesign, shortened', document: 'Annual report 2026 final.indd', lock: LONG_LOCK, isShared: false },
+  {
+    program: 'InDesign, shortened on macOS',
+    document: 'Geschäftsbericht 2026.indd',
+    lock: '~gescha\u0308ftsbericht ~0kjyv(.idlk',
+    isShared: false,
+  },
   { program: 'ArchiCAD', document: 'House.pln', lock: 'House.pln.lck', isShared: false },
   { program: 'Access', document: 'Stock.mdb', lock: 'Stock.ldb', isShared: true },
   { program: 'Affinity', document: 'Logo.afdesign', lock: 'Logo.afdesign~lock~', isShared: false },
@@ -266,6 +274,18 @@ for (const { program, document, lock, isShared } of PROGRAMS)
     await mirrored.run(1_000);
     assert.equal(disk.texts[document], 'ben 2');
   });
+
+test('a shortened lock holds each document that it fits, and announces none of them', async () => {
+  const mirrored = await Mirrored.start();
+  const keys = ['Annual report 2026 a.indd', 'Annual report 2026 b.indd', 'Annual report 2027 a.indd', 'Annual.indd'];
+  for (const path of [...keys, LONG_LOCK]) mirrored.disk.write(path, 'first');
+  await mirrored.run(2_000);
+  for (const key of keys) await benSaves(mirrored, 'ben', key);
+  assert.deepEqual(
+    [keys.map((key) => mirrored.disk.texts[key]), mirrored.sync.openKeys],
+    [['first', 'first', 'ben', 'ben'], []],
+  );
+});
 
 test('a teammate’s lock, another document’s lock and a file that is only named like a lock hold nothing', async () => {
   const mirrored = await Mirrored.start();

@@ -30,11 +30,11 @@ function openFiles(t: TestContext): string {
   return dir;
 }
 
-test('the system tells writers from readers, except on Windows', async (t) => {
+test('the system tells writers from readers, except Windows, where both hold a file', async (t) => {
   const open = (await listOpenFiles(openFiles(t), new Set(NAMES), PATIENT)) ?? assert.fail('no answer');
   assert.deepEqual(
     await Promise.all(NAMES.map((name) => open.accessTo(name))),
-    process.platform === 'win32' ? NAMES.map(() => undefined) : ACCESS,
+    process.platform === 'win32' ? ACCESS.map((access) => access && 'write') : ACCESS,
   );
 });
 

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { afterEach, describe, mock, test } from 'node:test';
 import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 import { nodeDisk } from '../../../../../main/exchange/mirror/node-disk.ts';
@@ -21,6 +21,24 @@ describe('on Windows', () => {
     const disk = nodeDisk(import.meta.dirname, systemClock);
     await disk.makeFolder('');
     await assert.rejects(disk.makeFolder('missing'), { code: 'EPERM' });
+  });
+
+  test('an exclusive open reveals an open file, and is closed at once', async (t) => {
+    const { platform } = process;
+    t.after(() => Object.defineProperty(process, 'platform', { value: platform }));
+    Object.defineProperty(process, 'platform', { value: 'win32' });
+    const codes: Record<string, string> = { open: 'EBUSY', missing: 'ENOENT' };
+    const opens = mock.method(fs, 'openSync', (path: string) => {
+      const code = codes[basename(path)];
+      if (code !== undefined) throw Object.assign(new Error(code), { code });
+      return 7;
+    });
+    const closes = mock.method(fs, 'closeSync', () => undefined);
+    syncBuiltinESMExports();
+    const open = (await nodeDisk(tmpdir(), systemClock).listOpenFiles(new Set())) ?? assert.fail();
+    const access = await Promise.all(['open', 'missing', 'closed'].map((name) => open.accessTo(name)));
+    assert.deepEqual(access, ['write', undefined, undefined]);
+    assert.deepEqual([opens.mock.calls[0]?.arguments[1], closes.mock.callCount()], [0x10000000, 1]);
   });
 
   test('the events of a save name its file, and cause no scan', () => {
