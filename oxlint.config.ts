@@ -86,6 +86,7 @@ const REAL_TIME = [
   'main/server/api/http/{exchange,listener,watch}.ts',
   'main/server/api/socket/socket.ts',
   // The command line runs it without a member.
+  'main/exchange/mirror/open-files/exclusive-open.ts',
   'main/server/status/folder.ts',
 ];
 
@@ -115,6 +116,7 @@ const PLAIN_WRITERS = [
   'main/base/{disk/local-file,encryption/system}.ts',
   'main/exchange/backup/daily/age.ts',
   'main/exchange/imports/{plan-writer,sources/source}.ts',
+  'main/exchange/mirror/open-files/exclusive-open.ts',
   'main/server/status/folder.ts',
   // It creates only the parent of a cluster's data folders.
   'main/embed/testing.ts',

@@ -14,7 +14,7 @@ export interface MirrorCalls {
     readonly dir: string;
     /** Returns after this time at the latest, while the pass continues. */
     readonly waitMs?: number;
-    /** Starts nothing. The answer is `paused` without a question, and `problems` has the warnings for a new mirror. */
+    /** Checks `dir` and the bucket, and starts nothing. The answer is `paused` without a question. */
     readonly dryRun?: boolean;
     /** A file's first upload keeps its date, and a file that is new on this disk gets the date of its version. */
     readonly keepDates?: boolean;

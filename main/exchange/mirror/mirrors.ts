@@ -13,7 +13,7 @@ import type { Scope } from '../../base/runtime/scope.ts';
 import { WorkQueue } from '../../base/runtime/work-queue.ts';
 import type { UnstoredSaves } from '../../base/disk/saves.ts';
 import type { Presence } from '../working-copies/presence.ts';
-import { toMirrorError, PROBLEMS_MAX, repositoryWarning } from './problems.ts';
+import { toMirrorError } from './problems.ts';
 import { requireApart, resolveRoot } from './roots.ts';
 import type { Runner } from './runner.ts';
 import { savedSettings, type MirrorSettings } from './settings.ts';
@@ -100,16 +100,12 @@ export class Mirrors {
     return runner.info;
   }
 
-  /** Changes nothing. `problems` has the warnings that a user should see before a new mirror shares its files. */
+  /** Checks that the mirror could start, and changes nothing. */
   async preview(bucket: string, given: string): Promise<Mirror> {
     await this.#resumed;
     const dir = await resolveRoot(given);
-    const isNew = this.#bucketSettings(bucket)?.dir !== dir;
-    if (isNew) await this.#requireUsable(bucket, dir);
-    const { findRepositories } = await import('./runner.ts');
-    const paths = isNew && !isReader(this.#init.engine) ? await findRepositories(this.#scope, dir) : [];
-    const problems = paths.slice(0, PROBLEMS_MAX).map(repositoryWarning);
-    return { bucket, dir, state: 'paused', files: 0, conflicts: 0, problems, problemCount: paths.length };
+    if (this.#bucketSettings(bucket)?.dir !== dir) await this.#requireUsable(bucket, dir);
+    return { bucket, dir, state: 'paused', files: 0, conflicts: 0, problems: [], problemCount: 0 };
   }
 
   /** @throws ApiError `NOT_FOUND`, or `CHANGED_MEANWHILE` if the mirror has no question. */

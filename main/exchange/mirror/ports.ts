@@ -24,7 +24,10 @@ export type RecordLocks = 'held' | 'free' | 'unknown';
 
 /** The files that were open when the system was asked. */
 export interface OpenFiles {
-  /** `undefined` unless a visible process has the file open. Other users' processes are usually invisible. */
+  /**
+   * `undefined` unless a visible process has the file open. Other users' processes are usually invisible. On Windows,
+   * the answer is current, and a reader counts as a writer.
+   */
   accessTo(path: string): Promise<'read' | 'write' | undefined>;
   /** Unlike `accessTo`, it tells the current state. */
   recordLocksOn(path: string): Promise<RecordLocks>;

@@ -1,7 +1,7 @@
 /** The files and keys that a mirror could not bring into step, and when it tries each again. */
 import { isLocked } from '../../base/disk/program-files.ts';
 import { ApiError, fromDiskError } from '../../contract/api-error.ts';
-import type { MirrorError, MirrorProblem } from '../../contract/index.ts';
+import type { MirrorError } from '../../contract/index.ts';
 import { t } from '../../shared/messages/mirror.ts';
 import { type Backoff, backoff, type Clock } from '../../base/runtime/clock.ts';
 import { messageOf } from '../../shared/message-of.ts';
@@ -104,10 +104,6 @@ export class Failures {
     for (const { retryMs } of this.#byName.values()) if (retryMs > sinceMs) next = Math.min(next, retryMs);
     return next;
   }
-}
-
-export function repositoryWarning(name: string): MirrorProblem {
-  return { name, ...toMirrorError(new ApiError('BAD_REQUEST', t.phrase('repository'))) };
 }
 
 export function departedError(): ApiError {

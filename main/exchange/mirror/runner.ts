@@ -3,7 +3,6 @@ import { isDeepStrictEqual } from 'node:util';
 import { ApiError } from '../../contract/api-error.ts';
 import type { Mirror, MirrorAnswer, MirrorError } from '../../contract/index.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
-import { unlessMissing } from '../../base/disk/local-file.ts';
 import { SETTLE_MS, type UnstoredSaves } from '../../base/disk/saves.ts';
 import type { Clock } from '../../base/runtime/clock.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
@@ -17,7 +16,6 @@ import { MIRROR_FORMAT, type MirrorSettings } from './settings.ts';
 import { StalledFolder } from './stalled-folder.ts';
 import type { Sync } from './sync.ts';
 import type { MirrorServices } from './team.ts';
-import { MirrorTree } from './tree.ts';
 import { describeUnstored } from './held-saves.ts';
 import { Watcher } from './watcher.ts';
 import { makeMarker } from './workspace.ts';
@@ -43,13 +41,6 @@ export async function prepareMirrorFolder(
     throw new ApiError('BAD_REQUEST', toApiError(error).phrase ?? toApiError(error).message);
   });
   return settings;
-}
-
-/** The path of each `.git` in a folder that has no ignore file. */
-export async function findRepositories({ clock, signal }: Scope, dir: string): Promise<readonly string[]> {
-  const tree = new MirrorTree(nodeDisk(dir, clock, signal), clock, () => signal.throwIfAborted());
-  await unlessMissing(tree.scan()).catch((error: unknown) => Promise.reject(toApiError(error)));
-  return tree.unfilteredRepositories;
 }
 
 /** Lets a mirror that is not running continue with the bucket that its keys have moved to, and saves `to`. */

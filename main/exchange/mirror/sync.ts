@@ -6,7 +6,7 @@
  */
 import { VALUE_BYTES_MAX } from '../../../p2p/bounds.ts';
 import { ApiError } from '../../contract/api-error.ts';
-import type { Mirror, MirrorAnswer, MirrorQuestion } from '../../contract/index.ts';
+import type { Mirror, MirrorAnswer, MirrorProblem, MirrorQuestion } from '../../contract/index.ts';
 import { observe, SAVE_GAP_MS, SETTLE_MS, checkSaveSettled } from '../../base/disk/saves.ts';
 import { exactStat } from '../../base/disk/spelling.ts';
 import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
@@ -18,6 +18,8 @@ import { cleanUpUnlocked, releaseDatabases } from './databases/cleanup.ts';
 import { withdrawSideFiles } from './databases/delivery.ts';
 import { databasesOf, noteCheckpoints, renewPairs } from './databases/local-changes.ts';
 import { areTooMany, deleteMissing, keysGone, undeleteRecent, unlinkAliases } from './deletions.ts';
+import { KeptOut } from './git-ignore/kept-out.ts';
+import { admitTeamFiles, awaitsGitIgnore, listGitIgnoreProblems, saveKeptOut } from './git-ignore/steps.ts';
 import { MirrorLedger, type Change, type Entry } from './ledger.ts';
 import { compareListing, type Listing } from './listing.ts';
 import { lockedKeys, releaseLocks, retryClosed } from './locks.ts';
@@ -25,7 +27,7 @@ import { isCopyName, baseNameOf, Names, parentPathOf } from './names.ts';
 import { removeNumbers } from './numbered.ts';
 import { OpenFilesCache } from './open-files/cache.ts';
 import type { Stat, SyncPorts } from './ports.ts';
-import { departedError, toMirrorError, Failures, PROBLEMS_MAX, repositoryWarning } from './problems.ts';
+import { departedError, toMirrorError, Failures, PROBLEMS_MAX } from './problems.ts';
 import { pull, pullRounds } from './pull.ts';
 import { entryOfReleasedPath, newEntry, push, recoverWrites, type Save } from './push.ts';
 import { forgetOldPaths } from './records.ts';
@@ -90,7 +92,9 @@ export class Sync {
     onFolder: (path: string, id: string) => void,
   ) {
     const ledger = new MirrorLedger(ports.store, settings);
-    const tree = new MirrorTree(ports.disk, ports.clock, onFolder);
+    const withheld = new Map<string, string>();
+    const keptOut = new KeptOut(ports.store, settings.dir);
+    const tree = new MirrorTree(ports.disk, ports.clock, onFolder, { ledger, keptOut, withheld });
     this.#space = {
       ...ports,
       bucket: settings.bucket,
@@ -102,7 +106,7 @@ export class Sync {
       unfetched: new Failures(ports.clock),
       downloads: new Semaphore(1),
       changed: new Set(),
-      withheld: new Map(),
+      withheld,
       sideKeys: new Map(),
       staged: new Map(),
     };
@@ -129,7 +133,7 @@ export class Sync {
 
   get report(): Pick<Mirror, 'files' | 'conflicts' | 'problems' | 'problemCount' | 'question' | 'error'> {
     const { ledger, tree, unstored, unfetched, sideKeys } = this.#space;
-    const problems = tree.unfilteredRepositories.map(repositoryWarning);
+    const problems: MirrorProblem[] = [];
     for (const [name, { error, use }] of [...unstored.all, ...unfetched.all])
       problems.push({ name: use?.path ?? name, ...error, ...(use?.isReleasable && { releasable: true }) });
     for (const [name, { isMissed }] of sideKeys)
@@ -138,6 +142,7 @@ export class Sync {
       problems.push({ name, ...toMirrorError(error) });
     if (this.#listing?.isWhole === false)
       problems.push({ name: '', ...toMirrorError(new ApiError('QUORUM_UNREACHABLE', t.phrase('listIncomplete'))) });
+    for (const problem of listGitIgnoreProblems(this.#space)) problems.push(problem);
     const files = ledger.entries.filter(({ role }) => role !== 'aside');
     const { reason, paths = [] } = this.#question ?? {};
     const error = reason === undefined ? summarizeMirrorFailures(this.#space) : undefined;
@@ -258,6 +263,7 @@ export class Sync {
     await this.#storeSaves(reserved);
     if (await renewPairs(space)) this.#dueMs = 0;
     await this.#fetchChanges(reserved.size > 0 && this.#isSettling);
+    if (await admitTeamFiles(space)) this.#waitUntil(0);
     this.#dueMs = Math.min(this.#dueMs, await space.folders.reconcile());
     const { isSettling } = this;
     await this.#watchAsides();
@@ -326,13 +332,15 @@ export class Sync {
   }
 
   async #load(): Promise<void> {
-    if (!this.#isLoaded) await Promise.all([this.#space.ledger.load(), this.#space.folders.load()]);
+    const { ledger, folders, tree } = this.#space;
+    if (!this.#isLoaded) await Promise.all([ledger.load(), folders.load(), tree.keptOut.load()]);
     this.#isLoaded = true;
   }
 
   async #handleWithheld(): Promise<void> {
     const space = this.#space;
     const { tree, withheld } = space;
+    await saveKeptOut(space);
     await unlink(space, ignoredEntries(space));
     await trackPlaceholders(space);
     for (const [key, path] of withheld) {
@@ -469,6 +477,10 @@ export class Sync {
         if (key === undefined) continue;
         entry = newEntry(path, key);
         if (reserved.has(path)) continue;
+        if (awaitsGitIgnore(space, path, key)) {
+          this.#waitUntil(0);
+          continue;
+        }
       }
       if (await this.#isReady(entry, stat)) saves.push({ entry, stat });
     }

@@ -1,14 +1,18 @@
 /** The last known state of the folder on disk. Events only say where to look again. */
 import { buffer } from 'node:stream/consumers';
-import { IGNORE_FILE, parseIgnoreFile, type IgnoreRules } from '../../base/disk/ignore-file.ts';
+import { GIT_IGNORE, IGNORE_FILE_BYTES_MAX } from '../../base/disk/git-ignore.ts';
+import { IGNORE_FILE, parseIgnoreFile, type IgnoreFile, type IgnoreRules } from '../../base/disk/ignore-file.ts';
 import { isLockFile } from '../../base/disk/lock-names.ts';
 import { evictedPathOf, placeholderOf } from '../../base/disk/program-files.ts';
 import { observe, type Observed } from '../../base/disk/saves.ts';
 import { MARKER_FILE as BACKUP_MARKER } from '../backup/daily/layout.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
+import { t as ignoring } from '../../shared/messages/ignore.ts';
 import { t } from '../../shared/messages/mirror.ts';
 import type { Clock } from '../../base/runtime/clock.ts';
+import { GitFilter, type FilterPorts } from './git-ignore/filter.ts';
+import type { KeptOut } from './git-ignore/kept-out.ts';
 import { isIgnored, isWatched, baseNameOf, parentPathOf } from './names.ts';
 import type { Disk, Stat } from './ports.ts';
 
@@ -19,7 +23,7 @@ interface Scan {
   readonly ignored: Map<string, Stat>;
   readonly locks: Map<string, Stat>;
   readonly unreadable: Map<string, unknown>;
-  readonly repositories: string[];
+  readonly git: GitFilter;
 }
 
 /** Beyond this, the system's queue of events may have overflowed. */
@@ -29,20 +33,28 @@ const STATS_AT_ONCE = 8;
 const REPLACEMENT = '\uFFFD';
 
 export class MirrorTree {
+  /** Combines `.ringleafignore` with what `.gitignore` keeps out. */
+  readonly rules: IgnoreRules = {
+    ignores: (path, isFolder) => this.#rules.ignores(path, isFolder) || this.#scan.git.withholds(path),
+    isTemporary: (path) => this.#rules.isTemporary(path),
+  };
   readonly #disk: Disk;
   readonly #clock: Clock;
   readonly #onFolder: (path: string, id: string) => void;
-  #scan = emptyScan();
+  readonly #filterPorts: FilterPorts;
+  #scan: Scan;
   #rules = parseIgnoreFile();
   /** `undefined` without an ignore file. */
   #rulesStamp: string | undefined;
   #touched: Set<string> | 'all' = 'all';
 
   /** @param onFolder Called before a folder is listed, so that a watcher misses no later change. */
-  constructor(disk: Disk, clock: Clock, onFolder: (path: string, id: string) => void) {
+  constructor(disk: Disk, clock: Clock, onFolder: (path: string, id: string) => void, filterPorts: FilterPorts) {
     this.#disk = disk;
     this.#clock = clock;
     this.#onFolder = onFolder;
+    this.#filterPorts = filterPorts;
+    this.#scan = emptyScan(new GitFilter(filterPorts, this.#rules));
   }
 
   get found(): ReadonlyMap<string, Found> {
@@ -59,18 +71,22 @@ export class MirrorTree {
     return this.#scan.unreadable;
   }
 
-  get rules(): IgnoreRules {
+  /** The patterns of `.ringleafignore`. */
+  get ownRules(): IgnoreFile {
     return this.#rules;
   }
 
-  /** The outermost files and folders that the ignore file excludes. */
-  get ignored(): ReadonlyMap<string, Stat> {
-    return this.#scan.ignored;
+  get git(): GitFilter {
+    return this.#scan.git;
   }
 
-  /** The path of each `.git`, as long as there is no ignore file. */
-  get unfilteredRepositories(): readonly string[] {
-    return this.#rulesStamp === undefined ? this.#scan.repositories : [];
+  get keptOut(): KeptOut {
+    return this.#filterPorts.keptOut;
+  }
+
+  /** The outermost files and folders that the ignore files exclude. */
+  get ignored(): ReadonlyMap<string, Stat> {
+    return this.#scan.ignored;
   }
 
   /** Whether a placeholder stands for the path, or for a package that contains it. */
@@ -82,7 +98,7 @@ export class MirrorTree {
 
   /** Whether the mirror must not write a file at this path. */
   isWithheld(path: string): boolean {
-    return this.#rules.ignores(path) || this.isEvicted(path);
+    return this.rules.ignores(path) || this.isEvicted(path);
   }
 
   /** Without a path, the next scan covers everything. */
@@ -102,7 +118,8 @@ export class MirrorTree {
 
   /** Records a change that the mirror has made itself. */
   note(path: string, stat: Stat | undefined): void {
-    this.#record(this.#scan, path, stat);
+    this.#record(this.#scan, path, stat, false);
+    if (isGitIgnoreFile(path)) this.touch();
   }
 
   /**
@@ -115,8 +132,9 @@ export class MirrorTree {
     try {
       const hasNewRules = await (isSharing ? this.#readRules() : this.#readRules().catch(() => false));
       if (!hasNewRules && touched !== 'all' && (await this.#scanFiles(touched))) return false;
-      const scan = emptyScan();
+      const scan = emptyScan(new GitFilter(this.#filterPorts, this.#rules, this.#scan.git));
       await this.#walk('', (await this.#disk.stat(''))?.id ?? '', scan);
+      scan.git.endWalk();
       this.#scan = scan;
       return true;
     } catch (error) {
@@ -140,12 +158,12 @@ export class MirrorTree {
     return true;
   }
 
-  /** Returns false if a folder or the spelling of a name has changed, which needs a walk. */
+  /** Returns false if a folder, a `.gitignore` or the spelling of a name has changed, which needs a walk. */
   async #scanFiles(paths: ReadonlySet<string>): Promise<boolean> {
     const folders = new Set<string>();
     for (const path of paths) {
       const parent = parentPathOf(path);
-      if (path.includes(REPLACEMENT) || path.endsWith(BACKUP_MARKER)) return false;
+      if (path.includes(REPLACEMENT) || path.endsWith(BACKUP_MARKER) || isGitIgnoreFile(path)) return false;
       if (
         this.#scan.unreadable.has(path) ||
         this.#scan.unreadable.has(parent) ||
@@ -155,7 +173,7 @@ export class MirrorTree {
       const stat = await this.#disk.stat(path).catch(() => null);
       if (stat === null || stat?.kind === 'folder' || this.#scan.found.get(path)?.kind === 'folder') return false;
       if (!this.#scan.found.has(path)) folders.add(parent);
-      this.note(path, stat);
+      this.#record(this.#scan, path, stat, true);
     }
     for (const folder of folders) if (!(await this.#matchesListing(folder))) return false;
     return true;
@@ -173,14 +191,18 @@ export class MirrorTree {
     const names = await this.#disk.list(folder);
     // Each backup would otherwise contain the earlier ones.
     if (names.includes(BACKUP_MARKER)) throw new ApiError('BAD_REQUEST', t.phrase('hasBackups'));
-    const paths = names.map((name) => (folder === '' ? name : `${folder}/${name}`));
+    const prefix = folder === '' ? '' : `${folder}/`;
+    if (!(await scan.git.read(this.#disk, prefix, names))) {
+      const mib = IGNORE_FILE_BYTES_MAX / 1024 ** 2;
+      unreadable.set(prefix + GIT_IGNORE, new ApiError('BAD_REQUEST', ignoring.phrase('unreadableInMirror', { mib })));
+    }
+    const paths = names.map((name) => prefix + name);
     await eachLimit(paths, STATS_AT_ONCE, async (path) => {
-      if (baseNameOf(path) === '.git') scan.repositories.push(path);
       if (!isWatched(path)) return;
       const stat = await this.#disk
         .stat(path)
         .catch((error: unknown) => void (isIgnored(path) || unreadable.set(path, error)));
-      if (stat !== undefined) this.#record(scan, path, stat);
+      if (stat !== undefined) this.#record(scan, path, stat, true);
       else if (path.includes(REPLACEMENT)) unreadable.set(path, new ApiError('BAD_REQUEST', t.phrase('notUnicode')));
     });
     for (const path of paths) {
@@ -190,20 +212,30 @@ export class MirrorTree {
     }
   }
 
-  #record({ found, ignored, locks }: Scan, path: string, stat: Stat | undefined): void {
+  /** @param isFiltered False for the mirror's own files, which it links only after it has placed them. */
+  #record({ found, ignored, locks, git }: Scan, path: string, stat: Stat | undefined, isFiltered: boolean): void {
     if (isLockFile(path)) {
       if (stat?.kind === 'file') locks.set(path, stat);
       else locks.delete(path);
       if (isIgnored(path)) return;
     }
-    ignored.delete(path);
-    if (stat === undefined) found.delete(path);
     // A pattern such as `.*` must not hide the placeholder of a file that it does not match.
-    else if (this.#rules.ignores(evictedPathOf(path) ?? path, stat.kind === 'folder')) ignored.set(path, stat);
-    else found.set(path, observe(this.#scan.found.get(path), stat, this.#clock.nowMs()));
+    const named = evictedPathOf(path) ?? path;
+    ignored.delete(path);
+    if (stat === undefined) {
+      found.delete(path);
+      git.forget(path);
+    } else if (this.#rules.ignores(named, stat.kind === 'folder') || (isFiltered && git.excludes(named, stat))) {
+      found.delete(path);
+      ignored.set(path, stat);
+    } else found.set(path, observe(this.#scan.found.get(path), stat, this.#clock.nowMs()));
   }
 }
 
-function emptyScan(): Scan {
-  return { found: new Map(), ignored: new Map(), locks: new Map(), unreadable: new Map(), repositories: [] };
+function emptyScan(git: GitFilter): Scan {
+  return { found: new Map(), ignored: new Map(), locks: new Map(), unreadable: new Map(), git };
+}
+
+function isGitIgnoreFile(path: string): boolean {
+  return baseNameOf(evictedPathOf(path) ?? path) === GIT_IGNORE;
 }

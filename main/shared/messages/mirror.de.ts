@@ -39,8 +39,6 @@ export default {
       'Diese Datei bleibt im Team, weil sie vielleicht verschoben wurde. Laden Sie das gleichnamige Element aus iCloud herunter.',
     temporary:
       'Übersprungen, weil der Name nach einer temporären Datei aussieht. Um die Datei zu teilen, benennen Sie sie um oder tragen Sie ihren Namen mit vorangestelltem ! in .ringleafignore ein.',
-    repository:
-      'Dieser Ordner ist ein Git-Arbeitsverzeichnis. Auch Dateien, die Git ignoriert, etwa .env und node_modules, werden mit dem Team geteilt. Um sie auszuschließen, tragen Sie sie in eine .ringleafignore-Datei auf der obersten Ebene des Ordners ein.',
     rulesNotUtf8: '.ringleafignore konnte wegen der Kodierung nicht gelesen werden. Speichern Sie die Datei als UTF-8.',
     rulesUnreadable:
       '.ringleafignore konnte nicht gelesen werden. Es muss eine normale Datei auf diesem Computer sein.',

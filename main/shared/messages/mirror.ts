@@ -33,8 +33,6 @@ export const t = translator('mirroring', {
     'This file may have been moved, so the team’s copy was kept. To resume syncing, download the item with this name from iCloud.',
   temporary:
     'Skipped because the name looks like a temporary file. To share the file, rename it or add ! followed by its name to .ringleafignore.',
-  repository:
-    'This folder is a Git checkout. Files that Git ignores, such as .env and node_modules, are also shared with the team. To exclude them, list them in a .ringleafignore file at the top level of the folder.',
   rulesNotUtf8: 'Couldn’t read .ringleafignore because of its encoding. Save it as UTF-8.',
   rulesUnreadable: 'Couldn’t read .ringleafignore. Make sure it’s a regular file stored on this computer.',
   noRoom: 'Not enough disk space for this file.',

@@ -1,7 +1,6 @@
 <script lang="ts">
   /** Starts a folder's mirror, shows its state, takes the answer to its question, and stops it. */
-  import { onDestroy } from 'svelte';
-  import type { Mirror, MirrorAnswer } from '../../../main/contract/index.ts';
+  import type { MirrorAnswer } from '../../../main/contract/index.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import { visibleFolder } from '../../client/folder-names.ts';
   import { action } from '../../client/action.svelte.ts';
@@ -9,7 +8,6 @@
   import DiskFolderField from '../../context/DiskFolderField.svelte';
   import ExpiryNotice from '../../status/expiry/ExpiryNotice.svelte';
   import Button from '../../ui/controls/Button.svelte';
-  import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';
   import Dialog from '../../ui/dialogs/Dialog.svelte';
   import ErrorText from '../../ui/feedback/ErrorText.svelte';
   import { notify } from '../../ui/feedback/notices.ts';
@@ -29,27 +27,16 @@
   const mirrors = liveMirrors(app);
   const mirror = $derived(mirrors.value?.find((one) => one.bucket === bucket));
   let dir = $state('');
-  let warning = $state.raw<Mirror | null>(null);
   const change = action((_button: 'start' | 'stop' | MirrorAnswer, call: () => Promise<unknown>) =>
     call().finally(mirrors.refresh),
   );
   const busy = $derived(change.running?.[0]);
-  let isOpen = true;
-  onDestroy(() => (isOpen = false));
 
   function start(event: SubmitEvent): void {
     event.preventDefault();
-    void change.run('start', async () => {
-      const preview = await app.client.startMirror({ bucket, dir: dir.trim(), dryRun: true });
-      if (!isOpen) return;
-      if (preview.problemCount > 0) warning = preview;
-      else await share(preview.dir);
-    });
-  }
-
-  function share(checkedDir: string): Promise<unknown> {
-    warning = null;
-    return app.client.startMirror({ bucket, dir: checkedDir, waitMs: START_WAIT_MS, keepDates: true });
+    void change.run('start', () =>
+      app.client.startMirror({ bucket, dir: dir.trim(), waitMs: START_WAIT_MS, keepDates: true }),
+    );
   }
 
   function answer(given: MirrorAnswer): void {
@@ -63,7 +50,7 @@
   }
 </script>
 
-{#if warning === null && (mirrors.value !== null || mirrors.error !== null)}
+{#if mirrors.value !== null || mirrors.error !== null}
   <Dialog
     open
     title={t('title', { folder })}
@@ -126,23 +113,6 @@
       {/if}
     {/snippet}
   </Dialog>
-{:else if warning !== null}
-  {const { dir: checkedDir, problems } = $derived(warning)}
-  <ConfirmDialog
-    title={t('shareTitle')}
-    label={t('shareAll')}
-    testid="mirror-warning"
-    variant="danger"
-    prefersCancel
-    onConfirm={() => change.run('start', () => share(checkedDir))}
-    onClose={() => (warning = null)}
-  >
-    <ul>
-      {#each problems.slice(0, PROBLEMS_SHOWN) as problem (problem.name)}
-        <li><strong>{visible(problem.name)}</strong><br />{mirrorErrorText(problem)}</li>
-      {/each}
-    </ul>
-  </ConfirmDialog>
 {/if}
 
 <style>

@@ -10,13 +10,11 @@ export default {
     intro:
       'Spiegeln Sie diese Notizen und Dateien in einen Ordner auf diesem Computer, um sie in jeder App zu nutzen. Änderungen werden in beide Richtungen synchronisiert.',
     joinHint:
-      'Dateien, die bereits in diesem Ordner liegen, werden zu „{ $folder }“ hinzugefügt und mit dem Team geteilt. Um Dateien auszuschließen, tragen Sie sie vorher dort in eine .ringleafignore-Datei ein.',
+      'Dateien, die bereits in diesem Ordner liegen, werden zu „{ $folder }“ hinzugefügt und mit dem Team geteilt, sofern keine .gitignore- oder .ringleafignore-Datei sie dort ausschließt.',
     diskFolder: 'Ordner auf diesem Computer',
     open: 'Spiegelordner einrichten…',
     manage: 'Spiegelordner verwalten…',
     start: 'Spiegeln',
-    shareTitle: 'Alle Dateien mit dem Team teilen?',
-    shareAll: 'Alle Dateien teilen',
     stop: 'Nicht mehr spiegeln',
     stopHint: 'Wenn Sie das Spiegeln beenden, wird weder im Team noch auf diesem Computer etwas gelöscht.',
     stopped: '„{ $folder }“ wird nicht mehr gespiegelt',

@@ -2,7 +2,7 @@
 // @needs browser
 /** Starts, answers and stops a mirror in the window. */
 import assert from 'node:assert/strict';
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { writeToAll } from '../../cluster/harness/team-steps.ts';
@@ -57,18 +57,18 @@ test('the window starts a mirror, asks when its files are gone, and stops it', T
   await section.getByRole('button', { name: 'Set up mirror…' }).waitFor();
 
   const checkout = join(stage.dir, 'checkout');
-  const warning = page.getByTestId('mirror-warning');
   mkdirSync(join(checkout, '.git'), { recursive: true });
+  for (const name of ['.gitignore', '.env']) writeFileSync(join(checkout, name), '.env');
   await section.getByRole('button').click();
   await dialog.getByRole('textbox').fill(checkout);
   await press('Start mirroring');
-  await warning.getByText('This folder is a Git checkout').waitFor();
-  await assertUsable(page, 'the warning about a git checkout');
-  await warning.getByRole('button', { name: 'Cancel' }).click();
-  assert.deepEqual(readdirSync(checkout), ['.git']);
-  await press('Start mirroring');
-  await warning.getByRole('button', { name: 'Share all files' }).click();
-  await dialog.getByText('Up to date, except for 1 item').waitFor();
+  await dialog.getByText('Up to date', { exact: true }).waitFor();
+  writeFileSync(join(checkout, '.gitignore'), 'Roof.md');
+  await dialog.getByText('.gitignore used to exclude it').waitFor();
+  await dialog.getByText('keeps syncing because the team already has it').waitFor();
+  await screenshotThemes(page, 'mirror-ignored');
+  await assertUsable(page, 'the files that .gitignore names');
+  assert.equal((await stage.member().ask('GET', '/v1/buckets/Plans/keys/.env')).status, 404);
   await close(opened);
 });
 

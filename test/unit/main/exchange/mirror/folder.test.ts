@@ -86,6 +86,6 @@ test('a key is not written through another name of an ignored folder', async () 
   await mirrored.run();
   assert.deepEqual(
     [disk.texts, mirrored.report.problems?.map(({ name }) => name)],
-    [{ '.git/HEAD': 'head' }, ['.git', 'GIT~1/config']],
+    [{ '.git/HEAD': 'head' }, ['GIT~1/config']],
   );
 });

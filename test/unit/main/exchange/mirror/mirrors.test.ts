@@ -145,15 +145,10 @@ test('a replaced file keeps its group', { skip: SKIP.withoutFileModes }, async (
   await office.mirrors.end('groups');
 });
 
-test('a dry run warns of a git checkout, and starts nothing', async (t) => {
-  const root = folderFor(t);
-  const warnings = async (dir: string) =>
-    (await member.call('startMirror', { bucket: 'code', dir, dryRun: true })).problems.map(({ name }) => name);
-  for (const name of ['.env', '.git']) writeFileSync(join(root, name), 'text');
-  assert.deepEqual([await warnings(root), await warnings(join(root, 'new'))], [['.git'], []]);
-  assert.deepEqual([readdirSync(root).sort(), await member.call('mirrors', {})], [['.env', '.git'], { mirrors: [] }]);
-  writeFileSync(join(root, '.ringleafignore'), '.env');
-  assert.deepEqual(await warnings(root), []);
+test('a dry run starts nothing', async (t) => {
+  const dir = folderFor(t);
+  await member.call('startMirror', { bucket: 'code', dir, dryRun: true });
+  assert.deepEqual([readdirSync(dir), await member.call('mirrors', {})], [[], { mirrors: [] }]);
 });
 
 test('an unreadable row is kept and reported, and stops only its own mirror', async (t) => {

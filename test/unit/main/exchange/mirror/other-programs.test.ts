@@ -110,10 +110,9 @@ test('a deletion that waits for an evicted file of the same name is reported', a
   assert.deepEqual([await keysAfterRun(mirrored), problemsOf(mirrored)], [['d/a.md'], ['d/a.md', 'e/a.md']]);
 });
 
-test('a git checkout has a warning until it has an ignore file, which holds in both directions', async () => {
+test('the ignore file holds in both directions', async () => {
   const mirrored = await withFiles('.git/HEAD');
   const { disk } = mirrored;
-  assert.deepEqual(problemsOf(mirrored), ['.git']);
   disk.write(RULES, Buffer.from('\uFEFF.env*\r\n!.env.sample\r\nnode_modules/\r\nbüro\r\n', 'utf16le'));
   for (const path of ['.env', '.env.sample', 'd/node_modules/a.js', 'Bu\u0308ro']) disk.write(path, 'mine');
   const { texts } = disk;
