@@ -26,7 +26,6 @@ import { oneAtATime } from '../ui/one-at-a-time.ts';
 import { Overlays } from './overlays.svelte.ts';
 import { PeopleState } from './people.svelte.ts';
 import { providePeople } from '../client/people.ts';
-import { KeyRenewal } from '../client/phone-code.ts';
 import { ReadAhead } from '../client/read-ahead.ts';
 import { RecentPages } from './recent-pages.ts';
 import { Router } from './router.svelte.ts';
@@ -80,7 +79,6 @@ export class App {
   readonly undo = new UndoStack(notify);
   readonly moves = new Moves(this, notify);
   readonly #folders: FoldersWithNotes;
-  readonly #phoneKey = new KeyRenewal();
   readonly firstPage = new FirstPage();
   readonly readAhead = new ReadAhead();
   readonly recent = new RecentPages(windowStorage);
@@ -278,7 +276,6 @@ export class App {
         void this.createdFolders.refresh().then((reported) => this.#findReported(reported));
       if (this.#areFoldersPartial) void this.#findNewFolder();
       if ((this.conflicts?.partial ?? []).length > 0) void this.refreshConflicts();
-      if (this.isPhone) this.#phoneKey.renewIfDue(Date.now());
       this.#refreshed('members');
     });
   }
