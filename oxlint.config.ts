@@ -194,8 +194,8 @@ export default defineConfig({
     },
     { files: ['renderer/**'], rules: WINDOW_RULES },
     {
-      // The wrapper itself, and the token, theme and language, which the window needs before it has a key.
-      files: ['renderer/client/{window-storage,preconnect}.ts', 'renderer/ui/{theme,language}.svelte.ts'],
+      // The wrapper itself, and the credentials, theme and language, which the window needs before it has a key.
+      files: ['renderer/client/{window-storage,preconnect,phone-dialler}.ts', 'renderer/ui/{theme,language}.svelte.ts'],
       rules: { 'no-restricted-globals': 'off' },
     },
     {

@@ -3,8 +3,10 @@
  * over again after each engine restart. A browser uses a same-origin WebSocket and reconnects with backoff.
  */
 import type { ClientFrame, ServerFrame } from '../../main/contract/index.ts';
-import { socketUrl, takePreconnection, type Preconnection, type CallFrame } from './preconnect.ts';
-import { exchangeCode, NO_KEY_CODE, onNextCode, takeCode } from './phone-code.ts';
+import { isPhonePage, socketUrl, takePreconnection, type Preconnection, type CallFrame } from './preconnect.ts';
+import { NO_KEY_CODE, onNextCode, takeCode } from './phone-code.ts';
+import type { PhoneDialler } from './phone-dialler.ts';
+import type { TextSocket } from './text-socket.ts';
 
 /** `refused` means that this phone's key is invalid and the user must scan a new code. */
 export type ConnectionState = 'connecting' | 'open' | 'lost' | 'refused';
@@ -83,13 +85,14 @@ function isPortMessage(data: unknown): boolean {
 function socketConnection({ onFrame, onState }: ConnectionHandlers): Connection {
   const url = socketUrl();
   const taken = takePreconnection();
-  const first = taken?.closedWith === undefined ? taken : undefined;
-  let code = takeCode();
-  let isExchanging = false;
+  const first = taken?.isClosed === true ? undefined : taken;
+  const code = takeCode();
+  let phone: PhoneDialler | undefined;
+  let isDialling = false;
   let isRefused = false;
   let heard = 0;
   onNextCode(() => window.location.reload());
-  let socket: WebSocket | undefined;
+  let socket: TextSocket | undefined;
   let backoffMs = BACKOFF_FIRST_MS;
   let timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -104,32 +107,27 @@ function socketConnection({ onFrame, onState }: ConnectionHandlers): Connection 
     isRefused = true;
     onState('refused');
   };
-  /** A phone that has just scanned a code first exchanges it for a key. */
   const dial = (): void => {
     clearTimeout(timer);
-    if (isRefused) return;
-    if (code === null) return open();
-    if (isExchanging) return;
-    isExchanging = true;
-    void exchangeCode(code)
-      .then(() => {
-        code = null;
-        open();
-      }, lose)
-      .finally(() => (isExchanging = false));
+    if (isRefused || isDialling) return;
+    if (!isPhonePage()) return attach(new WebSocket(url));
+    isDialling = true;
+    void import('./phone-dialler.ts')
+      .then(({ phoneDialler }) => (phone ??= phoneDialler(url, code)).dial())
+      .then((dialled) => (dialled === undefined ? refuse() : attach(dialled)), lose)
+      .finally(() => (isDialling = false));
   };
   const receive = (text: string): void => {
     heard += 1;
     onFrame(JSON.parse(text) as ServerFrame);
   };
-  const open = (): void => attach(new WebSocket(url));
-  const attach = (dialled: WebSocket): void => {
+  const attach = (dialled: TextSocket): void => {
     socket = dialled;
     dialled.onopen = () => {
       backoffMs = BACKOFF_FIRST_MS;
       onState('open');
     };
-    dialled.onmessage = (message: MessageEvent<string>) => receive(message.data);
+    dialled.onmessage = (message) => receive(message.data);
     dialled.onclose = ({ code: reason }) => {
       if (socket !== dialled) return;
       if (reason === NO_KEY_CODE) refuse();
@@ -146,7 +144,6 @@ function socketConnection({ onFrame, onState }: ConnectionHandlers): Connection 
     });
   };
   if (first !== undefined) takeOver(first);
-  else if (taken?.closedWith === NO_KEY_CODE) queueMicrotask(refuse);
   else dial();
 
   /** After a phone wakes up, its socket may be dead without having fired `close`. */

@@ -16,8 +16,7 @@ export interface Preconnection {
   readonly requests: readonly CallFrame[];
   /** Frames received so far. */
   readonly received: readonly string[];
-  /** The close code, once the socket has closed. */
-  closedWith: number | undefined;
+  isClosed: boolean;
 }
 
 /** The page size of a folder's list. */
@@ -37,6 +36,11 @@ export function shownTeam(): string {
 /** The name of a storage item that each team has for itself. */
 export function perTeam(name: string): string {
   return shownTeam() === '' ? name : `${name}@${shownTeam()}`;
+}
+
+/** Whether the phone server has served this page. */
+export function isPhonePage(): boolean {
+  return document.documentElement.hasAttribute('data-phone');
 }
 
 /** Hands the socket over once. After that, `connection.ts` reconnects by itself. */
@@ -63,17 +67,17 @@ export function socketUrl(): string {
 }
 
 export function preconnect(): void {
-  // The desktop app uses a MessagePort, and a phone must exchange its code first.
-  if (window.ringleaf?.desktop === true || window.location.hash.startsWith('#phone=')) return;
+  // The desktop app uses a MessagePort, and a phone must send nothing before it has proved its key.
+  if (window.ringleaf?.desktop === true || isPhonePage()) return;
   const socket = new WebSocket(socketUrl());
   const asked = startupRequests(window.location.hash || (localStorage.getItem(perTeam(LAST_ROUTE_KEY)) ?? ''));
   const heard: string[] = [];
-  const dialled: Preconnection = { socket, requests: asked, received: heard, closedWith: undefined };
+  const dialled: Preconnection = { socket, requests: asked, received: heard, isClosed: false };
   socket.addEventListener('open', () => asked.forEach((question) => socket.send(JSON.stringify(question))), {
     once: true,
   });
   socket.onmessage = ({ data }: MessageEvent<string>) => void heard.push(data);
-  socket.onclose = ({ code }) => void (dialled.closedWith = code);
+  socket.onclose = () => void (dialled.isClosed = true);
   first = dialled;
 }
 

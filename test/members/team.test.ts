@@ -90,7 +90,7 @@ test('one member of five leaves, and another is removed while it is off', TIMEOU
 
 test('unreadable and newer settings are kept and reported until the user deletes them', TIMEOUT, async (t) => {
   const { ada } = await formTeam(t, ['ada']);
-  const contents = { 'names.json': '{"person":', 'phones.json': '{"version":3}', 'relay.json': '{"version":2}' };
+  const contents = { 'names.json': '{"person":', 'phones.json': '{"version":4}', 'relay.json': '{"version":2}' };
   const pathOf = (name: string): string => join(ada.dataDir, name);
   const reported = async () =>
     (await ada.call('status', {})).warnings.flatMap((warning) => /\w+\.json\S*/.exec(warning)?.[0] ?? []);

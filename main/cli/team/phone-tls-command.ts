@@ -14,7 +14,7 @@ export async function phoneTls(call: Invocation): Promise<ExitCode> {
   return call.print(result, ({ enabled, name, expiresAt, certFile, keyFile }) =>
     enabled
       ? formatTerminalTable(['NAME', 'EXPIRES', 'CERTIFICATE', 'KEY'], [[name, expiresAt, certFile, keyFile]])
-      : 'phones connect without encryption\n',
+      : 'phones connect without HTTPS\n',
   );
 }
 

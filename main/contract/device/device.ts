@@ -85,6 +85,8 @@ export interface PhoneInfo {
   /** When the phone was last connected; `null` until its code is scanned. */
   readonly seenAt: string | null;
   readonly isHere: boolean;
+  /** True if an update has revoked the key. A new phone with the same name and person replaces this one. */
+  readonly needsCode: boolean;
   /** `null` if the computer's user uses the phone. */
   readonly person: string | null;
   /** The phone's own setting. On a reader's computer, no phone can write. */

@@ -16,10 +16,10 @@
 
   interface Props {
     list: Phones | null;
-    isEncrypted: boolean;
+    usesHttps: boolean;
     onClose: () => void;
   }
-  let { list, isEncrypted, onClose }: Props = $props();
+  let { list, usesHttps, onClose }: Props = $props();
 
   const app = getApp();
   let typedPerson = $state(app.people.me ?? '');
@@ -57,7 +57,7 @@
       <p>
         {t(app.isReader || readOnly ? 'phoneTextReadOnly' : 'phoneText')}
       </p>
-      {#if !isEncrypted}
+      {#if !usesHttps}
         <p class="open-air" data-testid="phone-warning">
           <TriangleAlert size={16} aria-hidden="true" />
           <span>
@@ -118,6 +118,7 @@
         <Message parts={t.rich('phoneAdded', { name: visible(came.name) })} />
       </span>
     </p>
+    {#if !usesHttps}<p class="small-print">{t('phoneIdleHint')}</p>{/if}
     <div class="end"><Button variant="primary" onclick={onClose}>{t('done')}</Button></div>
   {/if}
 </Dialog>

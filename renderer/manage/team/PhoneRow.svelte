@@ -35,6 +35,7 @@
     <span class="state small-print">
       {#if local === undefined}{t('through', { device: app.nameOf(phone.memberId) })}
       {:else if local.isHere}<Badge tone="ok">{t('phoneOnline')}</Badge>
+      {:else if local.needsCode}<Badge tone="warn">{t('phoneNeedsCode')}</Badge>
       {:else if local.seenAt === null}{t('phoneNotScanned')}
       {:else}<TimeMessage parts={t.rich('phoneLastSeen')} at={local.seenAt} />{/if}
       {#if phone.pending !== undefined}

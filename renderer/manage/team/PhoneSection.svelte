@@ -47,7 +47,7 @@
 </section>
 {#if isAdding}<PhoneDialog
     list={list.value}
-    isEncrypted={tls.value?.enabled === true}
+    usesHttps={tls.value?.enabled === true}
     onClose={() => (isAdding = false)}
   />{/if}
 {#if isEditingTls && tls.value !== null && list.value !== null}

@@ -331,6 +331,7 @@ export default {
     usePhone: 'Handy verbinden…',
     phoneOnline: 'Online',
     phoneNotScanned: 'QR-Code noch nicht gescannt',
+    phoneNeedsCode: 'Neuer QR-Code nötig',
     phoneLastSeen: 'Zuletzt online: <time/>',
     revokePhoneButton: 'Zugriff widerrufen',
     revokePhone: 'Zugriff widerrufen: { $name }',
@@ -342,7 +343,7 @@ export default {
     phoneReadOnlyOf: 'Nur Lesezugriff für { $name }',
     phonesOfReader: 'Handys in diesem Netzwerk erhalten im Browser Lesezugriff, solange dieses Gerät online ist.',
     phoneWarning:
-      '<strong>Verwenden Sie nur vertrauenswürdige Netzwerke.</strong> Die Verbindung ist nicht verschlüsselt. Andere im selben WLAN könnten mitlesen und den Zugang des Handys nutzen.',
+      '<strong>Verwenden Sie nur vertrauenswürdige Netzwerke.</strong> Ihre Daten werden verschlüsselt übertragen. Ohne HTTPS könnte ein Angreifer im selben WLAN aber die Seite manipulieren und den Zugang des Handys nutzen.',
     phonePerson: 'Verwendet von',
     phonePersonHint: 'Das Handy zeigt die Erinnerungen dieser Person und kommentiert in ihrem Namen.',
     phoneName: 'Name des Handys',
@@ -356,6 +357,8 @@ export default {
     phoneQrCode: 'QR-Code zum Verbinden eines Handys',
     phoneAddress: 'Link für das Handy',
     phoneCodeExpiry: 'Der Code gilt für ein Handy und läuft <time/> ab.',
+    phoneIdleHint:
+      'Nach einer Woche ohne Nutzung benötigt ein iPhone einen neuen QR-Code und verliert ungespeicherte Änderungen.',
     phoneAdded: '<strong>{ $name }</strong> ist verbunden. Unter „Team“ können Sie den Zugriff widerrufen.',
   },
 } satisfies Translation<typeof t>;

@@ -319,6 +319,7 @@ export const t = translator('team', {
   usePhone: 'Connect a phone…',
   phoneOnline: 'Online',
   phoneNotScanned: 'QR code not scanned yet',
+  phoneNeedsCode: 'Needs a new QR code',
   phoneLastSeen: 'Last seen <time/>',
   revokePhoneButton: 'Revoke access',
   revokePhone: 'Revoke access for { $name }',
@@ -330,7 +331,7 @@ export const t = translator('team', {
   phoneReadOnlyOf: 'Read-only access for { $name }',
   phonesOfReader: 'Phones on this network get read-only access in their browser while this device is online.',
   phoneWarning:
-    '<strong>Only use a network you trust.</strong> The connection isn’t encrypted, so others on the same Wi-Fi could see your data and gain the phone’s access.',
+    '<strong>Only use a network you trust.</strong> Your data is encrypted on the way, but without HTTPS, an attacker on the same Wi-Fi could tamper with the page and gain the phone’s access.',
   phonePerson: 'Used by',
   phonePersonHint: 'The phone shows this person’s reminders and posts comments in their name.',
   phoneName: 'Phone name',
@@ -343,5 +344,6 @@ export const t = translator('team', {
   phoneQrCode: 'QR code to connect a phone',
   phoneAddress: 'Link for the phone',
   phoneCodeExpiry: 'This code works for one phone and expires <time/>.',
+  phoneIdleHint: 'After a week without use, an iPhone needs a new QR code and loses any unsaved changes.',
   phoneAdded: '<strong>{ $name }</strong> is connected. You can revoke its access in Team.',
 });

@@ -189,7 +189,7 @@ async function device(): Promise<void> {
   await examples('tokens', /^\S{32,}\n$/, /^\S{32,}\n$/);
   await examples('encrypt', /is not encrypted/);
   await examples('encryption', /Front desk/);
-  await examples('phone-tls', /without encryption/);
+  await examples('phone-tls', /without HTTPS/);
   await examples('doctor', /^(?:ok|note|warning) /);
   await examples('relay', /does not relay/, /does not relay/);
   await examples('repair', /keys that differed/);

@@ -37,11 +37,11 @@ test('a member serves programs and phones with one certificate chain', TIMEOUT, 
   const on = ['on', 'office.test', 'cert.pem', 'key.pem'];
   await addPhone();
   await assert.rejects(phoneTls(...on), { code: 1, stderr: /must scan a new code.*--yes/ });
-  assert.match((await phoneTls()).stdout, /without encryption/);
+  assert.match((await phoneTls()).stdout, /without HTTPS/);
   assert.match((await phoneTls(...on, '--yes')).stdout, /office\.test/);
   assert.match((await addPhone()).text, /https:\/\/office\.test:/);
   assert.match((await phoneTls(...on)).stderr, /expires on/);
-  assert.match((await phoneTls('off', '--yes')).stdout, /without encryption/);
+  assert.match((await phoneTls('off', '--yes')).stdout, /without HTTPS/);
 });
 
 test('an expired certificate stops the first start before the store is created', TIMEOUT, async () => {

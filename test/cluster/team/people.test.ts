@@ -5,6 +5,7 @@ import { execFile } from 'node:child_process';
 import { test } from 'node:test';
 import { promisify } from 'node:util';
 import { TIMEOUT } from '../../patience.ts';
+import { pairPhone } from '../../phone-client.ts';
 import { LAUNCHER, removeDir, soon, startMember, temporaryDir } from '../harness/member-harness.ts';
 
 test('the command line changes names, members and phones', TIMEOUT, async (t) => {
@@ -27,9 +28,7 @@ test('the command line changes names, members and phones', TIMEOUT, async (t) =>
   await assert.rejects(run('people', 'remove', member.memberId), /can’t remove itself/);
 
   const { phoneId, url } = (await member.ask('POST', '/v1/phones', { body: '{"name":"Mobile"}' })).json();
-  const [address, code] = url.split('/#phone=');
-  const headers = { 'Content-Type': 'application/json' };
-  assert.ok((await fetch(`${address}/v1/phone`, { method: 'POST', headers, body: JSON.stringify({ code }) })).ok);
+  await pairPhone(url);
   await soon(async () => assert.match(await run('people'), new RegExp(`Mobile\\W+phone\\W+editor\\W+${phoneId}`)));
   assert.match(await run('people', 'access', 'reader', phoneId), /Mobile\W+phone\W+reader/);
   assert.doesNotMatch(await run('people', 'remove', phoneId), /Mobile/);

@@ -30,13 +30,14 @@ export const WINDOW_FILE_TYPES: Readonly<Record<string, string>> = {
  */
 const HASHED = /^assets\/[\w.-]+-[\w-]{8}\.\w+$/;
 
-export type ServeFile = (segments: readonly string[], response: ServerResponse) => Promise<void>;
+/** @param isForPhone Marks the page with `data-phone`, which tells it to connect with a phone's key. */
+export type ServeFile = (segments: readonly string[], response: ServerResponse, isForPhone?: boolean) => Promise<void>;
 
 /** Serves files under `root`. Any path without an extension returns `index.html`. */
 export function serveFiles(root: string): ServeFile {
-  return async (segments, response) => {
+  return async (segments, response, isForPhone = false) => {
     const name = segments.at(-1) ?? '';
-    if (extname(name) === '') return servePage(root, response);
+    if (extname(name) === '') return servePage(root, response, isForPhone);
     const type = WINDOW_FILE_TYPES[extname(name)];
     const path = within(root, segments);
     const bytes =
@@ -48,7 +49,7 @@ export function serveFiles(root: string): ServeFile {
   };
 }
 
-async function servePage(root: string, response: ServerResponse): Promise<void> {
+async function servePage(root: string, response: ServerResponse, isForPhone: boolean): Promise<void> {
   const page = await readResource(join(root, 'index.html'), 'utf8').catch(() => undefined);
   if (page === undefined) {
     const hint = 'The interface is not built here: run "npm run build" in the checkout, then reload.\n';
@@ -56,7 +57,8 @@ async function servePage(root: string, response: ServerResponse): Promise<void> 
   }
   const nonce = randomBytes(16).toString('base64');
   response.setHeader('Content-Security-Policy', contentSecurityPolicy(nonce));
-  sendBytes(response, 200, 'text/html; charset=utf-8', Buffer.from(withNonce(page, nonce)));
+  const marked = isForPhone ? page.replace('<html', '<html data-phone') : page;
+  sendBytes(response, 200, 'text/html; charset=utf-8', Buffer.from(withNonce(marked, nonce)));
 }
 
 /** Resolves a path under `root`; `undefined` if a segment is unusual or the path escapes. */

@@ -1,4 +1,4 @@
-/** Manages this member's phones and their server. The server runs only while at least one key or code is valid. */
+/** Manages this member's phones and their server. The server runs only while a phone or a valid code is listed. */
 import * as v from 'valibot';
 import { codeOf } from '../../../base/disk/local-file.ts';
 import { toIso } from '../../../base/engine/outcomes.ts';
@@ -18,14 +18,15 @@ import type {
 } from '../../../contract/index.ts';
 import type { Dispatch } from '../dispatch.ts';
 import type { PhoneRegistry } from '../../../contract/index.ts';
-import type { Dismissal } from '../socket/socket.ts';
+import type { Admitted, Dismissal } from '../socket/socket.ts';
 import type { ServeFile } from '../http/static-files.ts';
 import type { Scope } from '../../../base/runtime/scope.ts';
 import { stablePort } from '../../../base/device/listen-ports.ts';
-import { type PhoneServer, type Entered, NO_KEY, startPhoneServer, type PhoneKey } from './phone-server.ts';
+import { type PhoneServer, startPhoneServer } from './phone-server.ts';
+import { NO_KEY } from './phone-gate.ts';
 import { lanHosts } from './lan-hosts.ts';
 import { phoneDispatch } from './phone-dispatch.ts';
-import { CODE_LIVES_MS, KEY_IDLE_MS, type Phone, PhoneKeys, phonesForm } from './phone-keys.ts';
+import { CODE_LIVES_MS, KEY_IDLE_MS, type Phone, type PhoneKey, PhoneKeys, phonesForm } from './phone-keys.ts';
 import { t } from '../../../shared/messages/errors.ts';
 import { SerialQueue } from '../../../shared/serial-queue.ts';
 import type { Cancel } from '../../../base/runtime/clock.ts';
@@ -71,7 +72,7 @@ const SEEN_KEPT_MS = 10 * 60_000;
  * How often a key's last use is saved while its page stays open, so that the key is still valid after a power failure.
  */
 const OPEN_KEPT_MS = 24 * 3_600_000;
-const VERSION = 2;
+const VERSION = 3;
 const form = v.object({
   /** Absent in version 1, which has no `tls`. */
   version: v.exactOptional(v.number()),
@@ -87,7 +88,16 @@ export type SavedPhones = v.InferOutput<typeof form>;
 
 /** Opens the list of authorized phones and their key hashes. */
 export function openPhonesFile(files: DataFiles): Promise<SettingsFile<SavedPhones>> {
-  return openSettings(files, 'phones.json', form, VERSION);
+  return openSettings(files, 'phones.json', v.pipe(form, v.transform(revokeExposedKeys)), VERSION);
+}
+
+/**
+ * Before version 3, a phone without HTTPS sent its key in plain text. The phone stays listed, which keeps the server at
+ * the address where the phone's browser has its drafts.
+ */
+function revokeExposedKeys(saved: SavedPhones): SavedPhones {
+  if ((saved.version ?? 1) >= 3 || saved.tls !== undefined) return saved;
+  return { ...saved, phones: saved.phones.map((phone) => ({ ...phone, keyHash: null })) };
 }
 
 /** Emits `phones` when a phone is added, removed, connected or disconnected. */
@@ -134,20 +144,23 @@ export class OwnPhones implements PhoneRegistry {
   }
 
   list(): Phones {
-    const phones = this.#keys.phones.map(({ phoneId, name, madeAt, seenAt, readOnly, person = null }): PhoneInfo => {
-      const isHere = this.#open.has(phoneId);
-      const seen = isHere ? this.#scope.clock.wallMs() : seenAt;
-      return {
-        phoneId,
-        name,
-        madeAt: toIso(madeAt),
-        seenAt: toIso(seen),
-        isHere,
-        person,
-        readOnly,
-        expiresAt: toIso(seen + KEY_IDLE_MS),
-      };
-    });
+    const phones = this.#keys.phones.map(
+      ({ phoneId, name, madeAt, seenAt, readOnly, person = null, keyHash }): PhoneInfo => {
+        const isHere = this.#open.has(phoneId);
+        const seen = isHere ? this.#scope.clock.wallMs() : seenAt;
+        return {
+          phoneId,
+          name,
+          madeAt: toIso(madeAt),
+          seenAt: toIso(seen),
+          isHere,
+          needsCode: keyHash === null,
+          person,
+          readOnly,
+          expiresAt: toIso(seen + KEY_IDLE_MS),
+        };
+      },
+    );
     const expected = this.#keys.expected.map(
       ({ phoneId, name, madeAt, expiresAt, readOnly, person = null }): PhoneInfo => ({
         phoneId,
@@ -155,6 +168,7 @@ export class OwnPhones implements PhoneRegistry {
         madeAt: toIso(madeAt),
         seenAt: null,
         isHere: false,
+        needsCode: false,
         person,
         readOnly,
         expiresAt: toIso(expiresAt),
@@ -364,8 +378,11 @@ export class OwnPhones implements PhoneRegistry {
         clock,
         certificate,
         serveFile: served.serveFile,
-        redeem: (code) => this.#redeem(code),
-        enter: (key) => this.#enter(key, served.dispatch),
+        gate: {
+          secretHashes: () => this.#keys.secretHashes,
+          redeem: (codeHash) => this.#redeem(codeHash),
+          enter: (key) => this.#enter(key, served.dispatch),
+        },
         onUnexpected: (error) => log('error', 'A phone’s call failed.', { err: error }),
       });
     try {
@@ -401,15 +418,15 @@ export class OwnPhones implements PhoneRegistry {
     await server?.stop();
   }
 
-  #redeem(code: string): PhoneKey | undefined {
-    const key = this.#keys.redeem(code);
+  #redeem(codeHash: Uint8Array): PhoneKey | undefined {
+    const key = this.#keys.redeem(codeHash);
     if (key === undefined) return undefined;
     void this.#keep('warn', 'The key of a phone lasts until the next start: the disk did not keep it.');
     this.#notify();
     return key;
   }
 
-  #enter({ phoneId, key }: PhoneKey, dispatch: Dispatch): Entered | undefined {
+  #enter({ phoneId, key }: PhoneKey, dispatch: Dispatch): Admitted | undefined {
     const phone = this.#keys.find(phoneId, key);
     if (phone === undefined) return undefined;
     return {

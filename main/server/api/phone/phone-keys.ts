@@ -2,16 +2,17 @@
  * Access keys for phones. A QR code carries a one-time code that is kept in memory for ten minutes and can be exchanged
  * for a key. The phone stores the key; this device stores only its hash. A key expires after 30 days without use.
  */
-import { createHash, randomBytes, timingSafeEqual } from 'node:crypto';
+import { randomBytes, timingSafeEqual } from 'node:crypto';
 import * as v from 'valibot';
 import { person as personName, storedNameSchema } from '../../../base/formats/schemas.ts';
 import type { PhoneChange } from '../../../contract/index.ts';
+import { hashSecret } from '../../../shared/noise/phone-protocol.ts';
 
 export const CODE_LIVES_MS = 10 * 60_000;
 export const KEY_IDLE_MS = 30 * 24 * 3_600_000;
 export const PHONES_MAX = 32;
-const CODE_BYTES = 16;
-const KEY_BYTES = 32;
+/** Noise requires 256 bits of entropy in a pre-shared key. */
+const SECRET_BYTES = 32;
 const ID_BYTES = 8;
 
 const wallMs = v.pipe(v.number(), v.integer(), v.minValue(0));
@@ -24,18 +25,29 @@ const phone = v.object({
   person: v.exactOptional(personName),
   /** The stamp of the last order from an administrator. */
   stamp: v.exactOptional(wallMs),
-  /** SHA-256 of its key, hex. */
-  keyHash: v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/)),
+  /** SHA-256 of its key, hex. `null` if the phone must scan a new code. */
+  keyHash: v.nullable(v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/))),
 });
 export const phonesForm = v.pipe(v.array(phone), v.maxLength(PHONES_MAX));
 
-/** A phone that has a key. */
+/** A phone that has scanned a code. */
 export type Phone = v.InferOutput<typeof phone>;
 
 /** A phone that has not scanned its code yet. */
 export interface Expected extends Pick<Phone, 'phoneId' | 'name' | 'madeAt' | 'readOnly' | 'person'> {
-  readonly codeHash: Buffer;
+  readonly codeHash: Uint8Array;
   readonly expiresAt: number;
+}
+
+export interface PhoneKey {
+  readonly phoneId: string;
+  readonly key: string;
+}
+
+/** The hash of a phone's code or key. */
+export interface SecretHash {
+  readonly phoneId: string;
+  readonly hash: Uint8Array;
 }
 
 export class PhoneKeys {
@@ -58,12 +70,21 @@ export class PhoneKeys {
     return this.#expected.filter(({ expiresAt }) => expiresAt > this.#now());
   }
 
+  get secretHashes(): readonly SecretHash[] {
+    return [
+      ...this.expected.map(({ phoneId, codeHash }) => ({ phoneId, hash: codeHash })),
+      ...this.phones.flatMap(({ phoneId, keyHash }) =>
+        keyHash === null ? [] : [{ phoneId, hash: Buffer.from(keyHash, 'hex') }],
+      ),
+    ];
+  }
+
   get isFull(): boolean {
     return this.phones.length + this.expected.length >= PHONES_MAX;
   }
 
   expect(name: string, readOnly = false, person: string | null = null): Expected & { readonly code: string } {
-    const code = randomBytes(CODE_BYTES).toString('base64url');
+    const code = randomBytes(SECRET_BYTES).toString('base64url');
     const madeAt = this.#now();
     const expected = {
       phoneId: randomBytes(ID_BYTES).toString('hex'),
@@ -71,31 +92,35 @@ export class PhoneKeys {
       madeAt,
       readOnly,
       person,
-      codeHash: digest(code),
+      codeHash: hashSecret(code),
       expiresAt: madeAt + CODE_LIVES_MS,
     };
     this.#expected = [...this.expected, expected];
     return { ...expected, code };
   }
 
-  /** Exchanges a code for a key, once. Returns `undefined` for an unknown or expired code. */
-  redeem(code: string): { readonly phoneId: string; readonly key: string } | undefined {
-    const hash = digest(code);
+  /**
+   * Exchanges a code for a key, once. The phone replaces those of its name and person that have no key.
+   * @returns `undefined` for an unknown or expired code.
+   */
+  redeem(hash: Uint8Array): PhoneKey | undefined {
     const found = this.expected.find(({ codeHash }) => timingSafeEqual(codeHash, hash));
     if (found === undefined) return undefined;
     const { phoneId, name, madeAt, readOnly, person = null } = found;
-    const key = randomBytes(KEY_BYTES).toString('base64url');
+    const key = randomBytes(SECRET_BYTES).toString('base64url');
     this.#expected = this.#expected.filter((one) => one !== found);
-    this.#phones = [
-      ...this.phones,
-      { phoneId, name, madeAt, readOnly, person, seenAt: this.#now(), keyHash: digest(key).toString('hex') },
-    ];
+    const keyHash = Buffer.from(hashSecret(key)).toString('hex');
+    const others = this.phones.filter(
+      (one) => one.keyHash !== null || one.name !== name || (one.person ?? null) !== person,
+    );
+    this.#phones = [...others, { phoneId, name, madeAt, readOnly, person, seenAt: this.#now(), keyHash }];
     return { phoneId, key };
   }
 
   find(phoneId: string, key: string): Phone | undefined {
     const found = this.phones.find((one) => one.phoneId === phoneId);
-    return found !== undefined && timingSafeEqual(Buffer.from(found.keyHash, 'hex'), digest(key)) ? found : undefined;
+    if (found === undefined || found.keyHash === null) return undefined;
+    return timingSafeEqual(Buffer.from(found.keyHash, 'hex'), hashSecret(key)) ? found : undefined;
   }
 
   has(phoneId: string): boolean {
@@ -139,9 +164,4 @@ export class PhoneKeys {
   #isListed(phoneId: string): boolean {
     return this.has(phoneId) || this.expected.some((one) => one.phoneId === phoneId);
   }
-}
-
-/** Codes and keys are random, so unsalted SHA-256 is sufficient. */
-function digest(text: string): Buffer {
-  return createHash('sha256').update(text).digest();
 }

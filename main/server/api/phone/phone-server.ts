@@ -1,18 +1,22 @@
 /**
  * The server for phones, separate from the one for local programs. It only serves the window's files, exchanges codes
  * for keys, and accepts the window's WebSocket. `phone-dispatch.ts` restricts the calls.
+ *
+ * Over HTTPS, a phone's key is a cookie. Over plain HTTP, codes and keys are used only in `noise-challenge.ts`.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import * as v from 'valibot';
 import { ApiError } from '../../../contract/api-error.ts';
 import { parseTarget, readJsonBody, sendJson } from '../http/exchange.ts';
-import type { SessionDispatch } from '../socket/frames.ts';
 import { sourceCheck } from '../http/guard.ts';
 import { listenerUrl, openListener } from '../http/listener.ts';
-import { createSocketEndpoint, type Admission, type Dismissal } from '../socket/socket.ts';
+import { createSocketEndpoint, ENVELOPE_BYTES, type Admission } from '../socket/socket.ts';
 import type { ServeFile } from '../http/static-files.ts';
 import type { Certificate } from '../tls/certificate.ts';
-import { KEY_IDLE_MS } from './phone-keys.ts';
+import { hashSecret, PHONE_PROTOCOL } from '../../../shared/noise/phone-protocol.ts';
+import { noiseChallenge } from './noise-challenge.ts';
+import { NO_KEY, type PhoneGate } from './phone-gate.ts';
+import { KEY_IDLE_MS, type PhoneKey } from './phone-keys.ts';
 import type { Clock } from '../../../base/runtime/clock.ts';
 
 /** Fits a 1 MiB value in which JSON escapes every character. Phones make no bulk calls. */
@@ -26,11 +30,6 @@ export interface PhoneServer {
   stop(): Promise<void>;
 }
 
-export interface PhoneKey {
-  readonly phoneId: string;
-  readonly key: string;
-}
-
 export interface PhoneServerInit {
   readonly clock: Clock;
   readonly host: string;
@@ -39,20 +38,9 @@ export interface PhoneServerInit {
   /** Serves only HTTPS, under the name in the certificate's `source`. */
   readonly certificate: Certificate | undefined;
   readonly serveFile: ServeFile;
-  /** Exchanges a code for a key. Returns `undefined` if the code is unknown, used or expired. */
-  readonly redeem: (code: string) => PhoneKey | undefined;
-  /** Returns `undefined` if the key is unknown or revoked. */
-  readonly enter: (key: PhoneKey) => Entered | undefined;
+  readonly gate: PhoneGate;
   readonly onUnexpected: (error: unknown) => void;
 }
-
-export interface Entered {
-  readonly dispatch: SessionDispatch;
-  readonly onOpen: (end: (reason: Dismissal) => void) => () => void;
-}
-
-/** The page recognizes this close code and asks for a new QR code. */
-export const NO_KEY: Dismissal = { code: 4_401, words: 'This phone doesn’t have access.' };
 
 /** A browser opens about six connections for files, and one for each open page. */
 const CONNECTIONS_OF_ONE_MAX = 24;
@@ -64,19 +52,36 @@ const codeBody = v.strictObject({ code: v.pipe(v.string(), v.maxLength(64)) });
 
 /** @throws the listener's error, such as `EADDRNOTAVAIL`. */
 export async function startPhoneServer(init: PhoneServerInit): Promise<PhoneServer> {
-  const { host, clock, certificate, serveFile, redeem, enter, onUnexpected } = init;
+  const { host, clock, certificate, serveFile, gate, onUnexpected } = init;
   const hostName = certificate?.source.name ?? host;
   const tries = new WrongTries(() => clock.nowMs());
-  /** @throws ApiError `OVERLOADED`. */
   const withAttemptLimit = <T>(
     { socket: { remoteAddress = '' } }: IncomingMessage,
     attempt: () => T | undefined,
   ): T | undefined => {
-    if (tries.isOver(remoteAddress))
-      throw new ApiError('OVERLOADED', 'Too many failed attempts. Try again in a minute.');
+    tries.check(remoteAddress);
     const found = attempt();
     if (found === undefined) tries.count(remoteAddress);
     return found;
+  };
+  const admitByCookie = (request: IncomingMessage, cookie: Cookie): Admission => {
+    const key = cookie.in(request);
+    return (key && withAttemptLimit(request, () => gate.enter(key))) ?? { dismissal: NO_KEY };
+  };
+  const admitByHandshake = ({ headers, socket: { remoteAddress = '' } }: IncomingMessage): Admission => {
+    // A page without the protocol would send its calls in plain text.
+    if (headers['sec-websocket-protocol'] !== PHONE_PROTOCOL) return { dismissal: NO_KEY };
+    tries.check(remoteAddress);
+    const frameBytesMax = PHONE_CALL_BYTES_MAX + ENVELOPE_BYTES;
+    return { challenge: noiseChallenge({ clock, gate, frameBytesMax, onFailure: () => tries.count(remoteAddress) }) };
+  };
+  const takeCode = async (request: IncomingMessage, response: ServerResponse, cookie: Cookie): Promise<void> => {
+    const body = v.safeParse(codeBody, await readJsonBody(request, CODE_BODY_BYTES_MAX));
+    if (!body.success) throw new ApiError('BAD_REQUEST', 'The body is {"code": "…"}.');
+    const key = withAttemptLimit(request, () => gate.redeem(hashSecret(body.output.code)));
+    if (key === undefined) throw new ApiError('UNAUTHORIZED', 'This code has expired or was already used.');
+    cookie.set(response, key);
+    sendJson(response, 200, {});
   };
 
   const listener = await openListener({
@@ -88,37 +93,28 @@ export async function startPhoneServer(init: PhoneServerInit): Promise<PhoneServ
     onUnexpected,
     serve(port) {
       const checkSource = sourceCheck(hostName, port, { certificate });
-      const cookie = cookieOf(port, certificate !== undefined);
+      const cookie = certificate && cookieOf(port);
       const sockets = createSocketEndpoint({
         callBytesMax: PHONE_CALL_BYTES_MAX,
         admit(request): Admission {
           checkSource(request);
-          const key = cookie.in(request);
-          return (key === undefined ? undefined : withAttemptLimit(request, () => enter(key))) ?? { dismissal: NO_KEY };
+          return cookie === undefined ? admitByHandshake(request) : admitByCookie(request, cookie);
         },
         onUnexpected,
       });
-      const takeCode = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
-        const body = v.safeParse(codeBody, await readJsonBody(request, CODE_BODY_BYTES_MAX));
-        if (!body.success) throw new ApiError('BAD_REQUEST', 'The body is {"code": "…"}.');
-        const key = withAttemptLimit(request, () => redeem(body.output.code));
-        if (key === undefined) throw new ApiError('UNAUTHORIZED', 'This code has expired or was already used.');
-        response.setHeader('Set-Cookie', cookie.set(key));
-        sendJson(response, 200, {});
-      };
       return {
         async request(request, response) {
           checkSource(request);
           const { segments } = parseTarget(request.url ?? '');
-          if (request.method === 'POST' && segments.join('/') === 'v1/phone') return takeCode(request, response);
+          if (cookie !== undefined && request.method === 'POST' && segments.join('/') === 'v1/phone')
+            return takeCode(request, response, cookie);
           if (request.method !== 'GET' && request.method !== 'HEAD')
             throw new ApiError('METHOD_NOT_ALLOWED', 'This address takes GET.');
           if (segments[0] === 'v1') throw new ApiError('NOT_FOUND', 'There is nothing at this address.');
           // Renew the cookie on each page load. Otherwise it would expire after 30 days even if used daily.
-          const key = cookie.in(request);
-          if (key !== undefined && !segments.some((name) => name.includes('.')))
-            response.setHeader('Set-Cookie', cookie.set(key));
-          return serveFile(segments, response);
+          const key = cookie?.in(request);
+          if (key !== undefined && !segments.some((name) => name.includes('.'))) cookie?.set(response, key);
+          return serveFile(segments, response, true);
         },
         upgrade: sockets.upgrade,
         stop: sockets.stop,
@@ -130,23 +126,25 @@ export async function startPhoneServer(init: PhoneServerInit): Promise<PhoneServ
 
 interface Cookie {
   in(request: IncomingMessage): PhoneKey | undefined;
-  set(key: PhoneKey): string;
+  set(response: ServerResponse, key: PhoneKey): void;
 }
 
 /**
  * Browsers share cookies across the ports of a host, so the name includes the port. The prefix `__Host-` keeps plain
  * HTTP and sibling domains from setting the cookie.
  */
-function cookieOf(port: number, isSecure: boolean): Cookie {
-  const name = `${isSecure ? '__Host-' : ''}ringleaf-phone-${port}`;
+function cookieOf(port: number): Cookie {
+  const name = `__Host-ringleaf-phone-${port}`;
   const pattern = new RegExp(`(?:^|; )${name}=([0-9a-f]{16})\\.([\\w-]{43})(?:;|$)`);
   return {
     in({ headers }) {
       const [, phoneId, key] = pattern.exec(headers.cookie ?? '') ?? [];
       return phoneId === undefined || key === undefined ? undefined : { phoneId, key };
     },
-    set: ({ phoneId, key }) =>
-      `${name}=${phoneId}.${key}; Path=/; Max-Age=${KEY_IDLE_MS / 1_000}; HttpOnly; SameSite=Strict${isSecure ? '; Secure' : ''}`,
+    set(response, { phoneId, key }) {
+      const attributes = `Path=/; Max-Age=${KEY_IDLE_MS / 1_000}; HttpOnly; SameSite=Strict; Secure`;
+      response.setHeader('Set-Cookie', `${name}=${phoneId}.${key}; ${attributes}`);
+    },
   };
 }
 
@@ -172,8 +170,10 @@ class WrongTries {
     this.#now = now;
   }
 
-  isOver(address: string): boolean {
-    return this.#recent(address).count >= TRIES_MAX;
+  /** @throws ApiError `OVERLOADED`. */
+  check(address: string): void {
+    if (this.#recent(address).count >= TRIES_MAX)
+      throw new ApiError('OVERLOADED', 'Too many failed attempts. Try again in a minute.');
   }
 
   count(address: string): void {

@@ -1,4 +1,4 @@
-/** The WebSocket endpoint for browsers, at `/v1/socket?token=…`. Frames are JSON text. */
+/** The WebSocket endpoint for browsers, at `/v1/socket`. Frames are JSON text, which a challenge may encrypt. */
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { WebSocketServer, type WebSocket } from 'ws';
@@ -19,9 +19,9 @@ export interface SocketEndpointInit {
   readonly onUnexpected: (error: unknown) => void;
 }
 
-export type Admission = Admitted | Dismissed;
+export type Admission = Admitted | Challenged | Dismissed;
 
-interface Admitted {
+export interface Admitted {
   /** The calls and events available to this client. */
   readonly dispatch: SessionDispatch;
   /**
@@ -30,6 +30,20 @@ interface Admitted {
    * @returns a function to call when the socket has closed.
    */
   readonly onOpen?: (end: (reason: Dismissal) => void) => () => void;
+}
+
+/** The client must authenticate on the open socket. */
+interface Challenged {
+  readonly challenge: Challenge;
+}
+
+/** Calls `serve` once the client has authenticated, and closes the socket otherwise. */
+export type Challenge = (client: WebSocket, serve: (admitted: Admitted, wire: Wire) => void) => void;
+
+/** Carries the JSON of frames in a socket's messages. */
+export interface Wire {
+  send(text: string): void;
+  onText(handler: (text: string) => void): void;
 }
 
 /** Opens the socket only to close it with this reason, because a page cannot see why a handshake failed. */
@@ -44,56 +58,58 @@ export interface Dismissal {
 }
 
 /** Room in a frame for a call's name and id. */
-const ENVELOPE_BYTES = 1024;
-/** A dismissed client is not authenticated, so it must not make the member buffer a whole call. */
-const DISMISSED_FRAME_BYTES_MAX = 64 * 1024;
+export const ENVELOPE_BYTES = 1024;
+/** A client without credentials in its request must not make the member buffer a whole call. A Noise message fits. */
+const ANONYMOUS_MESSAGE_BYTES_MAX = 64 * 1024;
 /** A socket with more unread data is closed. */
 const QUEUED_BYTES_MAX = 32 * 1024 * 1024;
+/** Only authenticated sockets count. The listener limits the others. */
 const SOCKETS_MAX = 64;
 const PING_MS = 30_000;
-/** How long a dismissed client has to complete the closing handshake. */
+/** How long a client has to complete the closing handshake. */
 const FAREWELL_MS = 500;
 
 export function createSocketEndpoint({ admit, callBytesMax, onUnexpected }: SocketEndpointInit): SocketEndpoint {
   const maxPayload = callBytesMax + ENVELOPE_BYTES;
   const server = new WebSocketServer({ noServer: true, maxPayload, perMessageDeflate: false });
-  const dismissing = new WebSocketServer({
+  const anonymous = new WebSocketServer({
     noServer: true,
-    maxPayload: DISMISSED_FRAME_BYTES_MAX,
+    maxPayload: ANONYMOUS_MESSAGE_BYTES_MAX,
     perMessageDeflate: false,
   });
+  const served = new Set<WebSocket>();
   const answered = new WeakSet<WebSocket>();
   const ping = setInterval(() => {
-    for (const client of server.clients) {
+    for (const client of served) {
       if (!answered.delete(client)) client.terminate();
       else client.ping();
     }
   }, PING_MS);
   ping.unref();
 
-  const serve = (client: WebSocket, { dispatch, onOpen }: Admitted): void => {
+  const serve = (client: WebSocket, { dispatch, onOpen }: Admitted, wire: Wire): void => {
     const session = openSession(
       dispatch,
       (frame) => {
         if (client.bufferedAmount > QUEUED_BYTES_MAX) client.terminate();
-        // A string would be measured twice before it is encoded.
-        else client.send(Buffer.from(JSON.stringify(frame)), { binary: false });
+        else wire.send(JSON.stringify(frame));
       },
       onUnexpected,
     );
+    served.add(client);
     answered.add(client);
     client.on('pong', () => answered.add(client));
-    client.on('message', (data, isBinary) => {
-      const frame = isBinary ? undefined : parse(String(data));
-      if (frame === undefined) client.close(1003, 'JSON text frames only');
+    wire.onText((text) => {
+      const frame = parse(text);
+      if (frame === undefined) refuseFrame(client);
       else session.receive(frame);
     });
-    client.on('error', () => client.terminate());
     const onClose = onOpen?.((reason) => {
       session.close();
       dismiss(client, reason);
     });
     client.on('close', () => {
+      served.delete(client);
       session.close();
       onClose?.();
     });
@@ -106,28 +122,42 @@ export function createSocketEndpoint({ admit, callBytesMax, onUnexpected }: Sock
         const { segments, query } = parseTarget(request.url ?? '');
         if (segments.join('/') !== 'v1/socket') return refuseUpgrade(socket, 404);
         const admission = admit(request, query);
-        if (server.clients.size + dismissing.clients.size >= SOCKETS_MAX) return refuseUpgrade(socket, 429);
-        if ('dismissal' in admission)
-          dismissing.handleUpgrade(request, socket, head, (client) => dismiss(client, admission.dismissal));
-        else server.handleUpgrade(request, socket, head, (client) => serve(client, admission));
+        if (served.size >= SOCKETS_MAX) return refuseUpgrade(socket, 429);
+        ('dispatch' in admission ? server : anonymous).handleUpgrade(request, socket, head, (client) => {
+          client.on('error', () => client.terminate());
+          if ('dismissal' in admission) dismiss(client, admission.dismissal);
+          else if ('challenge' in admission) admission.challenge(client, (...proven) => serve(client, ...proven));
+          else serve(client, admission, plainWire(client));
+        });
       } catch (error) {
         refuseUpgrade(socket, statusOf(errorBody(error).code));
       }
     },
     stop() {
       clearInterval(ping);
-      for (const client of server.clients) client.close(1001);
-      setTimeout(() => {
-        for (const client of server.clients) client.terminate();
-      }, 500).unref();
+      const clients = [...server.clients, ...anonymous.clients];
+      for (const client of clients) client.close(1001);
+      setTimeout(() => clients.forEach((client) => client.terminate()), FAREWELL_MS).unref();
       server.close();
-      dismissing.close();
+      anonymous.close();
     },
   };
 }
 
-function dismiss(client: WebSocket, { code, words }: Dismissal): void {
-  client.on('error', () => client.terminate());
+function plainWire(client: WebSocket): Wire {
+  return {
+    // A string would be measured twice before it is encoded.
+    send: (text) => client.send(Buffer.from(text), { binary: false }),
+    onText: (handler) =>
+      void client.on('message', (data, isBinary) => (isBinary ? refuseFrame(client) : handler(String(data)))),
+  };
+}
+
+function refuseFrame(client: WebSocket): void {
+  client.close(1003, 'JSON text frames only');
+}
+
+export function dismiss(client: WebSocket, { code, words }: Dismissal): void {
   client.close(code, words);
   setTimeout(() => client.terminate(), FAREWELL_MS).unref();
 }

@@ -3,11 +3,11 @@ import type { t } from './messages.ts';
 
 export default {
   phoneCertificate: {
-    open: 'Verschlüsselung…',
-    title: 'Verschlüsselung für Handys',
+    open: 'HTTPS…',
+    title: 'HTTPS für Handys',
     intro:
       'Sie benötigen ein Zertifikat, dem die Handys vertrauen. Hostname und Dateien erhalten Sie von Ihrer Netzwerkadministration.',
-    encrypted: 'Handys verbinden sich verschlüsselt mit { $name }.',
+    encrypted: 'Handys verbinden sich über HTTPS mit { $name }.',
     validUntil: 'Das Zertifikat gilt bis { $time }. Erneuerte Dateien werden innerhalb einer Minute übernommen.',
     name: 'Hostname',
     nameHint: 'Der Name im Zertifikat. Er muss in Ihrem Netzwerk auf diesen Computer verweisen ({ $hosts }).',
@@ -19,8 +19,8 @@ export default {
     save: 'Speichern',
     askOff: 'Deaktivieren…',
     switchOff: 'Deaktivieren',
-    offTitle: 'Verschlüsselung deaktivieren?',
-    offText: 'Andere im selben WLAN könnten dann mitlesen.',
+    offTitle: 'HTTPS deaktivieren?',
+    offText: 'Ein Angreifer im selben WLAN könnte dann die Seite manipulieren und den Zugang eines Handys nutzen.',
     newAddress: `{ $count ->
       [one] Ein Handy verliert den Zugang und muss einen neuen Code scannen. Lassen Sie es vorher fertig speichern, sonst gehen ungespeicherte Änderungen verloren.
      *[other] { $count } Handys verlieren den Zugang und müssen einen neuen Code scannen. Lassen Sie alle vorher fertig speichern, sonst gehen ungespeicherte Änderungen verloren.

@@ -1,10 +1,10 @@
 import { translator } from '../../../../main/shared/i18n/translator.ts';
 
 export const t = translator('phoneCertificate', {
-  open: 'Encryption…',
-  title: 'Phone encryption',
+  open: 'HTTPS…',
+  title: 'HTTPS for phones',
   intro: 'You need a certificate that the phones trust. Ask your network administrator for the hostname and files.',
-  encrypted: 'Phones use an encrypted connection to { $name }.',
+  encrypted: 'Phones connect to { $name } over HTTPS.',
   validUntil: 'The certificate is valid until { $time }. Renewed files are picked up within a minute.',
   name: 'Hostname',
   nameHint: 'The name on the certificate. It must point to this computer ({ $hosts }) on your network.',
@@ -16,8 +16,8 @@ export const t = translator('phoneCertificate', {
   save: 'Save',
   askOff: 'Turn off…',
   switchOff: 'Turn off',
-  offTitle: 'Turn off encryption?',
-  offText: 'Others on the same Wi-Fi could see the data that phones send and receive.',
+  offTitle: 'Turn off HTTPS?',
+  offText: 'An attacker on the same Wi-Fi could tamper with the page and gain a phone’s access.',
   newAddress: `{ $count ->
     [one] 1 phone will lose access and need to scan a new code. Open Ringleaf on the phone and let it finish saving first, or unsaved changes will be lost.
    *[other] { $count } phones will lose access and need to scan a new code. Open Ringleaf on each phone and let it finish saving first, or unsaved changes will be lost.

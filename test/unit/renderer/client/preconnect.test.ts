@@ -4,7 +4,6 @@ import { test } from 'node:test';
 import { connectWindowClient } from '../../../../renderer/client/client.ts';
 import { preconnect, startupRequests } from '../../../../renderer/client/preconnect.ts';
 import type { ConnectionState } from '../../../../renderer/client/connection.ts';
-import { NO_KEY_CODE } from '../../../../renderer/client/phone-code.ts';
 
 interface Sent {
   readonly id: number;
@@ -42,10 +41,11 @@ class FakeSocket extends EventTarget {
   }
 }
 
+const documentElement = { hasAttribute: (_name: string) => false };
 const memory = { getItem: () => null, setItem: () => undefined };
 Object.assign(globalThis, {
   WebSocket: FakeSocket,
-  document: new EventTarget(),
+  document: Object.assign(new EventTarget(), { documentElement }),
   history: { state: null, replaceState: () => undefined },
   sessionStorage: memory,
   localStorage: memory,
@@ -120,14 +120,11 @@ test('a socket that was lost is dialled again', async () => {
   assert.deepEqual(await Promise.all(rows), [{ keys: [] }]);
 });
 
-test('a phone with an invalid key connects only once', async () => {
+test('a phone’s page sends nothing early', (t) => {
+  t.mock.method(documentElement, 'hasAttribute', (name: string) => name === 'data-phone');
+  const before = FakeSocket.last;
   preconnect();
-  const turnedAway = FakeSocket.last;
-  turnedAway.onclose?.({ code: NO_KEY_CODE });
-  const { states } = openWindow();
-  await Promise.resolve();
-  assert.deepEqual(states, ['connecting', 'refused']);
-  assert.equal(FakeSocket.last, turnedAway);
+  assert.equal(FakeSocket.last, before);
 });
 
 test('the prefetched bucket is the one in the URL', () => {

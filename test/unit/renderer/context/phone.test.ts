@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { commandsOf, type CommandApp } from '../../../../renderer/app/commands.ts';
 import { heightAboveKeyboard } from '../../../../renderer/ui/keyboard/phone-keyboard.ts';
 import { isScreenOnPhone } from '../../../../renderer/context/on-phone.ts';
-import { KeyRenewal, takeCode } from '../../../../renderer/client/phone-code.ts';
+import { takeCode } from '../../../../renderer/client/phone-code.ts';
 import { ALL_SCREENS } from '../../../../renderer/context/screens.ts';
 
 test('a phone is offered only the screens and commands it may use', () => {
@@ -59,25 +59,6 @@ test('the code is removed from the URL when it is read', () => {
     location.hash = hash;
     assert.equal(takeCode(), null, hash);
   }
-});
-
-test('a page that stays open renews its key once a day', async (t) => {
-  const day = 24 * 3_600_000;
-  let isThere = true;
-  const { mock } = t.mock.method(globalThis, 'fetch', () =>
-    isThere ? Promise.resolve(new Response()) : Promise.reject(new Error('away')),
-  );
-  const renewal = new KeyRenewal();
-  for (const nowMs of [0, 4_000, day - 1]) renewal.renewIfDue(nowMs);
-  assert.deepEqual(
-    mock.calls.map(({ arguments: asked }) => asked),
-    [['/', { method: 'HEAD' }]],
-  );
-  isThere = false;
-  renewal.renewIfDue(day);
-  await new Promise((resolve) => setImmediate(resolve));
-  renewal.renewIfDue(day + 4_000);
-  assert.equal(mock.callCount(), 3, 'a failed renewal must be retried');
 });
 
 test('a keyboard is distinguished from a toolbar and from zooming', () => {

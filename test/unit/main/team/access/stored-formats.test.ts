@@ -16,8 +16,8 @@ test('credentials carry the access log through a lost store, and have no field f
 
 test('a phone stays read-only after a restart, and one from an earlier release may write', () => {
   const keys = new PhoneKeys([], () => 1);
-  const { phoneId, code } = keys.expect('Apprentice', true);
-  keys.redeem(code);
+  const { phoneId, codeHash } = keys.expect('Apprentice', true);
+  keys.redeem(codeHash);
   const reopened = (phones: unknown) => new PhoneKeys(v.parse(phonesForm, JSON.parse(JSON.stringify(phones))), () => 1);
   assert.equal(reopened(keys.phones).isReadOnly(phoneId), true);
   assert.equal(reopened(keys.phones.map(({ readOnly: _, ...released }) => released)).isReadOnly(phoneId), false);

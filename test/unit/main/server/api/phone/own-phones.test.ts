@@ -10,7 +10,23 @@ import { CODE_LIVES_MS, KEY_IDLE_MS } from '../../../../../../main/server/api/ph
 import { OwnPhones, type SavedPhones } from '../../../../../../main/server/api/phone/own-phones.ts';
 import { ask, soon } from '../../../../../cluster/harness/member-harness.ts';
 import { TIMEOUT } from '../../../../../patience.ts';
-import { testScope } from '../../../../../virtual-time.ts';
+import {
+  callAsPhone,
+  openPhonePage,
+  pairPhone,
+  parseLink,
+  scanLink,
+  socketUrlAt,
+} from '../../../../../phone-client.ts';
+import {
+  HANDSHAKE_TIMEOUT_MS,
+  hashSecret,
+  PAIRING_PROOF,
+  PHONE_PROTOCOL,
+  startHandshake,
+} from '../../../../../../main/shared/noise/phone-protocol.ts';
+import { TextChannel } from '../../../../../../main/shared/noise/text-channel.ts';
+import { testScope, VirtualClock } from '../../../../../virtual-time.ts';
 import { systemClock } from '../../../../../../main/base/runtime/clock.ts';
 import type { Scope } from '../../../../../../main/base/runtime/scope.ts';
 
@@ -21,10 +37,15 @@ class Desk {
   wallMs = Date.parse('2026-05-04T09:00Z');
   kept: string | undefined;
   isDiskFull = false;
+  readonly timers = new VirtualClock();
   readonly #running: Scope[] = [];
 
   async start(): Promise<OwnPhones> {
-    const scope = testScope({ ...systemClock, wallMs: () => this.wallMs });
+    const scope = testScope({
+      ...systemClock,
+      wallMs: () => this.wallMs,
+      after: (ms, run) => this.timers.after(ms, run),
+    });
     const phones = new OwnPhones(scope, {
       file: {
         value: this.kept === undefined ? undefined : (JSON.parse(this.kept) as SavedPhones),
@@ -73,44 +94,35 @@ async function withDesk(run: (desk: Desk, phones: OwnPhones) => Promise<void>): 
   }
 }
 
-interface Way {
-  readonly port: number;
-  readonly code: string;
-}
-
-function wayOf(url: string): Way {
-  const { port, hash } = new URL(url);
-  return { port: Number(port), code: hash.replace('#phone=', '') };
-}
-
 const hostOf = (port: number): string => `127.0.0.1:${port}`;
-const giveCode = ({ port, code }: Way, headers: Readonly<Record<string, string>> = {}): ReturnType<typeof ask> =>
-  ask(port, 'POST', '/v1/phone', { headers: { host: hostOf(port), ...headers }, body: JSON.stringify({ code }) });
+const ANSWER = { id: 1, result: { called: 'keys' } };
 
 async function comeIn(
   phones: OwnPhones,
   name = 'Ada’s phone',
-): Promise<{ readonly port: number; readonly cookie: string; readonly phoneId: string }> {
+): Promise<{ readonly port: number; readonly key: string; readonly phoneId: string }> {
   const { url, phoneId } = await phones.add({ name });
-  const answer = await giveCode(wayOf(url));
-  assert.equal(answer.status, 200, answer.text);
-  const set = answer.headers['set-cookie']?.[0] ?? '';
-  assert.match(set, /; Path=\/; Max-Age=2592000; HttpOnly; SameSite=Strict$/);
-  return { port: wayOf(url).port, cookie: set.split(';')[0] ?? '', phoneId };
+  return { port: parseLink(url).port, key: await pairPhone(url), phoneId };
 }
 
-/** Returns the socket's response to a call, or its close code. */
-async function callOver(port: number, headers: Readonly<Record<string, string>>): Promise<unknown> {
-  const socket = new WebSocket(`ws://${hostOf(port)}/v1/socket`, { headers });
-  try {
-    socket.on('open', () => socket.send(JSON.stringify({ id: 1, call: 'keys', params: {} })));
-    return await Promise.race([
-      once(socket, 'message').then(([data]) => JSON.parse(String(data)) as unknown),
-      once(socket, 'close').then(([code]) => code as unknown),
-    ]);
-  } finally {
-    socket.terminate();
-  }
+/** Opens a socket on which the test sends each message itself. */
+async function openRaw(port: number, protocols = [PHONE_PROTOCOL], headers = {}) {
+  const socket = new WebSocket(socketUrlAt(port), protocols, { headers });
+  const closed = new Promise<number>((resolve) => socket.once('close', resolve));
+  await once(socket, 'open');
+  return { socket, closed };
+}
+
+/** Runs the handshake up to the proof. */
+async function shakeHands(port: number, secretHash: Uint8Array) {
+  const { socket, closed } = await openRaw(port);
+  const handshake = startHandshake(secretHash);
+  const first = handshake.write();
+  socket.send(first);
+  handshake.read((await once(socket, 'message'))[0]);
+  const channel = new TextChannel(handshake.split());
+  const send = (text: string): void => channel.encrypt(text).forEach((message) => socket.send(message));
+  return { socket, closed, first, channel, send };
 }
 
 test('nothing listens before a phone is added and after the last one', TIMEOUT, () =>
@@ -126,27 +138,29 @@ test('nothing listens before a phone is added and after the last one', TIMEOUT, 
 
 test('a code lets one phone in, once, within ten minutes', TIMEOUT, () =>
   withDesk(async (desk, phones) => {
-    const first = wayOf((await phones.add({ name: 'One' })).url);
-    assert.equal((await giveCode(first)).status, 200);
-    assert.equal((await giveCode(first)).status, 401);
-    const late = wayOf((await phones.add({ name: 'Two' })).url);
+    const first = (await phones.add({ name: 'One' })).url;
+    const { port, code } = parseLink(first);
+    assert.equal(await callAsPhone(port, code), 4_401, 'a code is no key');
+    const keys = (await Promise.all([scanLink(first), scanLink(first)])).flatMap((key) => key ?? []);
+    assert.equal(keys.length, 1);
+    assert.equal(await scanLink(first), undefined);
+    const late = (await phones.add({ name: 'Two' })).url;
     desk.wallMs += CODE_LIVES_MS;
-    assert.equal((await giveCode(late)).status, 401);
+    assert.equal(await scanLink(late), undefined);
     assert.deepEqual(
       phones.list().phones.map(({ name }) => name),
       ['One'],
     );
-    assert.doesNotMatch(String(desk.kept), new RegExp(first.code));
+    assert.doesNotMatch(String(desk.kept), new RegExp(`${code}|${keys.join()}`));
   }),
 );
 
 test('removing a phone closes its open page immediately', TIMEOUT, () =>
   withDesk(async (desk, phones) => {
-    const { port, cookie, phoneId } = await comeIn(phones);
+    const { port, key, phoneId } = await comeIn(phones);
     await comeIn(phones, 'Another');
-    assert.deepEqual(await callOver(port, { cookie }), { id: 1, result: { called: 'keys' } });
-    const page = new WebSocket(`ws://${hostOf(port)}/v1/socket`, { headers: { cookie } });
-    await once(page, 'open');
+    assert.deepEqual(await callAsPhone(port, key), ANSWER);
+    const page = await openPhonePage(port, key);
     await soon(() =>
       Promise.resolve(
         assert.deepEqual(
@@ -155,10 +169,9 @@ test('removing a phone closes its open page immediately', TIMEOUT, () =>
         ),
       ),
     );
-    const closed = once(page, 'close');
     assert.equal((await phones.remove(phoneId)).phones.length, 1);
-    assert.equal((await closed)[0], 4_401);
-    assert.equal(await callOver(port, { cookie }), 4_401);
+    assert.equal(await page.closed, 4_401);
+    assert.equal(await callAsPhone(port, key), 4_401);
     await assert.rejects(phones.remove(phoneId), { code: 'NOT_FOUND' });
     const again = await desk.start();
     assert.deepEqual(
@@ -170,25 +183,25 @@ test('removing a phone closes its open page immediately', TIMEOUT, () =>
 
 test('a revocation that cannot be saved is reported', TIMEOUT, () =>
   withDesk(async (desk, phones) => {
-    const { port, cookie, phoneId } = await comeIn(phones);
+    const { port, key, phoneId } = await comeIn(phones);
     desk.isDiskFull = true;
     await assert.rejects(phones.remove(phoneId), { code: 'STORE_READ_ONLY' });
-    assert.equal(await callOver(port, { cookie }), 4_401);
+    assert.equal(await callAsPhone(port, key), 4_401);
     desk.isDiskFull = false;
   }),
 );
 
 test('a key survives restarts, but not 30 idle days or another team', TIMEOUT, () =>
   withDesk(async (desk, phones) => {
-    const { port, cookie } = await comeIn(phones);
+    const { port, key } = await comeIn(phones);
     await desk.stop();
     desk.wallMs += KEY_IDLE_MS - 1;
     const second = await desk.start();
     assert.equal(second.list().address, `http://${hostOf(port)}`, 'the address must not change');
-    assert.deepEqual(await callOver(port, { cookie }), { id: 1, result: { called: 'keys' } });
+    assert.deepEqual(await callAsPhone(port, key), ANSWER);
     await soon(() => Promise.resolve(assert.equal(second.list().phones[0]?.isHere, false)));
     desk.wallMs += KEY_IDLE_MS;
-    assert.equal(await callOver(port, { cookie }), 4_401);
+    assert.equal(await callAsPhone(port, key), 4_401);
 
     const other = await comeIn(second);
     desk.teamId = 'team-2';
@@ -201,14 +214,12 @@ test('a key survives restarts, but not 30 idle days or another team', TIMEOUT, (
 
 test('a page that stays open for months keeps its key', TIMEOUT, () =>
   withDesk(async (desk, phones) => {
-    const { port, cookie } = await comeIn(phones);
-    const page = new WebSocket(`ws://${hostOf(port)}/v1/socket`, { headers: { cookie } });
-    await once(page, 'open');
+    const { port, key } = await comeIn(phones);
+    const page = await openPhonePage(port, key);
+    await page.call('keys');
     for (let month = 1; month <= 3; month += 1) {
       desk.wallMs += KEY_IDLE_MS - 1;
-      page.send(JSON.stringify({ id: month, call: 'keys', params: {} }));
-      const [data] = await once(page, 'message');
-      assert.deepEqual(JSON.parse(String(data)), { id: month, result: { called: 'keys' } });
+      assert.deepEqual(await page.call('keys'), ANSWER);
     }
     await soon(() =>
       Promise.resolve(
@@ -218,20 +229,19 @@ test('a page that stays open for months keeps its key', TIMEOUT, () =>
 
     // Simulates a month of sleep with the socket still open.
     desk.wallMs += KEY_IDLE_MS;
-    const closed = once(page, 'close');
     desk.tell({ type: 'members' });
-    assert.equal((await closed)[0], 4_401);
+    assert.equal(await page.closed, 4_401);
     assert.deepEqual(phones.list().phones, []);
   }),
 );
 
 test('only its own address is served, and no other route', TIMEOUT, () =>
   withDesk(async (_desk, phones) => {
-    const { port, cookie } = await comeIn(phones);
+    const { port, phoneId, key } = await comeIn(phones);
     const host = hostOf(port);
+    const cookie = `ringleaf-phone-${port}=${phoneId}.${key}; __Host-ringleaf-phone-${port}=${phoneId}.${key}`;
     const page = await ask(port, 'GET', '/', { headers: { host, cookie } });
-    assert.deepEqual([page.text, page.headers['set-cookie']?.length], ['page', 1]);
-    assert.equal((await ask(port, 'HEAD', '/', { headers: { host, cookie } })).headers['set-cookie']?.length, 1);
+    assert.deepEqual([page.text, page.headers['set-cookie']], ['page', undefined]);
     for (const path of ['/v1/status', '/v1/export', '/v1/buckets/b/keys/k', '/v1/phones']) {
       assert.equal(
         (await ask(port, 'GET', path, { headers: { host, cookie, authorization: 'Bearer secret' } })).status,
@@ -244,26 +254,84 @@ test('only its own address is served, and no other route', TIMEOUT, () =>
       405,
     );
     assert.equal((await ask(port, 'GET', '/', { headers: { host: `evil.example:${port}` } })).status, 403);
-    const way = wayOf((await phones.add({ name: 'Two' })).url);
-    assert.equal((await giveCode(way, { origin: 'http://evil.example' })).status, 403);
-    assert.equal((await giveCode({ ...way, code: 'x'.repeat(2_000) })).status, 413);
-    await assert.rejects(callOver(port, { cookie, origin: 'http://evil.example' }), /403/);
-    assert.equal(await callOver(port, {}), 4_401);
+    const body = JSON.stringify({ code: parseLink((await phones.add({ name: 'Two' })).url).code });
+    assert.equal((await ask(port, 'POST', '/v1/phone', { headers: { host }, body })).status, 405);
+    await assert.rejects(openRaw(port, [PHONE_PROTOCOL], { origin: 'http://evil.example' }), /403/);
+    assert.equal(await (await openRaw(port, [], { cookie })).closed, 4_401);
+  }),
+);
+
+test('a repeated pairing neither gets a key nor uses up the code', TIMEOUT, () =>
+  withDesk(async (_desk, phones) => {
+    const { url } = await phones.add({ name: 'One' });
+    const { port, code } = parseLink(url);
+    const interrupted = await shakeHands(port, hashSecret(code));
+    const { socket, closed } = await openRaw(port);
+    for (const message of [interrupted.first, ...interrupted.channel.encrypt(PAIRING_PROOF)]) socket.send(message);
+    assert.equal(await closed, 4_401);
+    assert.deepEqual(await callAsPhone(port, await pairPhone(url)), ANSWER);
+  }),
+);
+
+test('the stored hash of a key admits nobody', TIMEOUT, () =>
+  withDesk(async (_desk, phones) => {
+    const { port, key } = await comeIn(phones);
+    const stored = Buffer.from(hashSecret(key));
+    for (const proof of [PAIRING_PROOF, stored.toString('hex')]) {
+      const { send, closed } = await shakeHands(port, stored);
+      send(proof);
+      assert.equal(await closed, 4_401);
+    }
+  }),
+);
+
+test('a socket that proves no key in time is closed', TIMEOUT, () =>
+  withDesk(async (desk, phones) => {
+    const { port, key } = await comeIn(phones);
+    const page = await openPhonePage(port, key);
+    await page.call('keys');
+    const silent = [await openRaw(port), await shakeHands(port, hashSecret(key))];
+    await desk.timers.advance(HANDSHAKE_TIMEOUT_MS);
+    assert.deepEqual(await Promise.all(silent.map(({ closed }) => closed)), [1_006, 1_006]);
+    assert.deepEqual(await page.call('keys'), ANSWER);
+  }),
+);
+
+test('a malformed, oversized or repeated message ends the socket', TIMEOUT, () =>
+  withDesk(async (_desk, phones) => {
+    const { port, key } = await comeIn(phones);
+    const call = JSON.stringify({ id: 1, call: 'keys', params: {} });
+    for (const first of [call, Buffer.alloc(0), Buffer.alloc(48), Buffer.alloc(100_000)]) {
+      const { socket, closed } = await openRaw(port);
+      socket.on('message', () => assert.fail('the member answered'));
+      socket.send(first);
+      await closed;
+    }
+    const repeating = await shakeHands(port, hashSecret(key));
+    repeating.send(key);
+    const [message] = repeating.channel.encrypt(call);
+    repeating.socket.send(message!);
+    await once(repeating.socket, 'message');
+    repeating.socket.send(message!);
+    assert.equal(await repeating.closed, 1_006);
+
+    const page = await openPhonePage(port, key);
+    assert.deepEqual(await page.call('keys', { text: 'x'.repeat(8_000_000) }), ANSWER);
+    assert.equal(await page.call('keys', { text: 'x'.repeat(9_000_000) }), 1_006);
   }),
 );
 
 test('ten wrong codes block an address', TIMEOUT, () =>
   withDesk(async (_desk, phones) => {
-    const way = wayOf((await phones.add({ name: 'One' })).url);
-    const wrong = { ...way, code: 'guessed' };
-    for (let tries = 0; tries < 10; tries += 1) assert.equal((await giveCode(wrong)).status, 401);
-    assert.equal((await giveCode(way)).status, 429);
+    const { url } = await phones.add({ name: 'One' });
+    for (let tries = 0; tries < 10; tries += 1) assert.equal(await scanLink(`${url}wrong`), undefined);
+    await assert.rejects(openRaw(parseLink(url).port), /429/);
   }),
 );
 
 test('one address cannot take all connections', TIMEOUT, () =>
   withDesk(async (_desk, phones) => {
-    const { port } = wayOf((await phones.add({ name: 'One' })).url);
+    const { port } = parseLink((await phones.add({ name: 'One' })).url);
     const sockets = Array.from({ length: 30 }, () => connect(port, '127.0.0.1').on('error', () => undefined));
     await soon(() => Promise.resolve(assert.equal(sockets.filter(({ destroyed }) => destroyed).length, 6)));
     for (const socket of sockets) socket.destroy();

@@ -1,7 +1,7 @@
 /** HTTPS for phones, over a real listener on 127.0.0.1 and on virtual time. */
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
-import { copyFileSync, renameSync, writeFileSync } from 'node:fs';
+import { copyFileSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
@@ -9,20 +9,23 @@ import { WebSocket } from 'ws';
 import { DataFiles } from '../../../../../../main/base/runtime/data-files.ts';
 import type { Dispatch } from '../../../../../../main/server/api/dispatch.ts';
 import { openPhonesFile, OwnPhones } from '../../../../../../main/server/api/phone/own-phones.ts';
-import { NO_KEY } from '../../../../../../main/server/api/phone/phone-server.ts';
+import { NO_KEY } from '../../../../../../main/server/api/phone/phone-gate.ts';
 import { issueCertificate, saveCertificate, testAuthority } from '../../../../../certificates.ts';
 import { askSecurely } from '../../../../../cluster/harness/https.ts';
 import { ask, removeDir, soon, temporaryDir } from '../../../../../cluster/harness/member-harness.ts';
 import { TIMEOUT } from '../../../../../patience.ts';
+import { callAsPhone, pairPhone } from '../../../../../phone-client.ts';
 import { testScope, VirtualClock } from '../../../../../virtual-time.ts';
 
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
 const name = 'office.test';
 const root = testAuthority();
-/** The time at which release 0.4 wrote the fixture, and the key of its phone. */
+/** The time at which the fixtures were written, and the keys of their phones. */
 const RELEASED_MS = Date.UTC(2026, 0, 5, 9);
-const RELEASED_KEY = '4891a44bf5b37437.ElIY6vE_gGrKf3XG0454zLEKGrWfiOh8o49nfd3WnqA';
+const HTTP_KEY = '4891a44bf5b37437.ElIY6vE_gGrKf3XG0454zLEKGrWfiOh8o49nfd3WnqA';
+const HTTPS_KEY = '69661d8e2fef1e3a.ETCnfQlRDafx6FHebceurJ0Z3X1gIy1uciH-pHd_eeM';
+const fixture = (commit: string): URL => new URL(`../../../../../fixtures/phones-${commit}.json`, import.meta.url);
 
 const dispatch = { call: () => Promise.resolve({}), onEvent: () => () => undefined, onTeam: () => () => undefined };
 
@@ -65,7 +68,8 @@ async function pair(phones: OwnPhones): Promise<string> {
 
 async function accepts(phones: OwnPhones, key: string): Promise<boolean> {
   const { protocol, host, port, origin } = addressOf(phones);
-  const cookie = `ringleaf-phone-${port}=${key}; __Host-ringleaf-phone-${port}=${key}`;
+  if (protocol === 'http:') return (await callAsPhone(Number(port), key.replace(/^\w+\./, ''))) !== NO_KEY.code;
+  const cookie = `__Host-ringleaf-phone-${port}=${key}`;
   const options = { ca: root.cert, servername: name, headers: { host, origin, cookie } };
   const socket = new WebSocket(`${protocol}//127.0.0.1:${port}/v1/socket`, options);
   socket.on('open', () => socket.send(JSON.stringify({ id: 1, call: 'keys', params: {} })));
@@ -75,23 +79,80 @@ async function accepts(phones: OwnPhones, key: string): Promise<boolean> {
   return typeof first !== 'number';
 }
 
-test('a key of release 0.4 works until HTTPS is switched on, and no key is valid in both modes', TIMEOUT, async (t) => {
-  const { dir, disk, restart, choice } = await setUp(t, RELEASED_MS);
-  copyFileSync(new URL('../../../../../fixtures/phones-d6e6b334.json', import.meta.url), join(dir, 'phones.json'));
+test('a key that an earlier release sent over HTTP is revoked, but its phone and port stay', TIMEOUT, async (t) => {
+  const { dir, restart } = await setUp(t, RELEASED_MS);
+  copyFileSync(fixture('d6e6b334'), join(dir, 'phones.json'));
+  const rows = () => phones.list().phones.map((phone) => [phone.name, phone.person, phone.needsCode]);
   let phones = await restart();
+  const { port } = addressOf(phones);
+  assert.equal(await accepts(phones, HTTP_KEY), false);
+  phones = await restart();
+  assert.equal(await accepts(phones, HTTP_KEY), false);
+  assert.deepEqual([addressOf(phones).port, phones.report().length], [port, 1]);
+
+  await pairPhone((await phones.add({ name: 'Ada’s phone', person: 'Ben' })).url);
+  assert.deepEqual(rows(), [
+    ['Ada’s phone', 'Ada', true],
+    ['Ada’s phone', 'Ben', false],
+  ]);
+  const key = await pairPhone((await phones.add({ name: 'Ada’s phone', person: 'Ada' })).url);
+  phones = await restart();
+  assert.deepEqual(rows(), [
+    ['Ada’s phone', 'Ben', false],
+    ['Ada’s phone', 'Ada', false],
+  ]);
+  assert.ok(await accepts(phones, key));
+});
+
+test('a key of release 0.10 over HTTPS stays valid', TIMEOUT, async (t) => {
+  const { dir, restart, choice } = await setUp(t, RELEASED_MS);
+  const released: object = JSON.parse(readFileSync(fixture('e0e8b487'), 'utf8'));
+  writeFileSync(join(dir, 'phones.json'), JSON.stringify({ ...released, tls: choice }));
+  assert.ok(await accepts(await restart(), HTTPS_KEY));
+  const phones = await restart();
+  assert.ok(await accepts(phones, HTTPS_KEY));
+
+  const { href, port } = addressOf(phones);
+  const headers = { cookie: `__Host-ringleaf-phone-${port}=${HTTPS_KEY}` };
+  const renewed = (await askSecurely(root, href, { method: 'HEAD', headers })).headers['set-cookie'];
+  assert.deepEqual(renewed, [`${headers.cookie}; Path=/; Max-Age=2592000; HttpOnly; SameSite=Strict; Secure`]);
+});
+
+test('over HTTPS, a code works once, and ten wrong codes block an address', TIMEOUT, async (t) => {
+  const { restart, choice } = await setUp(t);
+  const phones = await restart();
+  await phones.setTls(choice);
+  const { origin, hash } = new URL((await phones.add({ name: 'Phone' })).url);
+  const code = hash.replace('#phone=', '');
+  const post = async (sent: string, from = origin) => {
+    const body = JSON.stringify({ code: sent });
+    return (await askSecurely(root, `${origin}/v1/phone`, { method: 'POST', headers: { origin: from }, body }))
+      .statusCode;
+  };
+  assert.deepEqual([await post(code, 'https://evil.example'), await post('x'.repeat(2_000))], [403, 413]);
+  assert.equal(await post(code), 200);
+  for (let tries = 0; tries < 10; tries += 1) assert.equal(await post(code), 401);
+  assert.equal(await post(code), 429);
+});
+
+test('a key works until HTTPS is switched on, and no key is valid in both modes', TIMEOUT, async (t) => {
+  const { disk, restart, choice } = await setUp(t);
+  let phones = await restart();
+  const { phoneId, url } = await phones.add({ name: 'Phone' });
+  const plainKey = `${phoneId}.${await pairPhone(url)}`;
   await assert.rejects(phones.setTls({ ...choice, name: 'other.test' }), /isn’t valid for other.test/);
   disk.isFull = true;
   await assert.rejects(phones.setTls(choice), { code: 'STORE_READ_ONLY' });
   disk.isFull = false;
   assert.equal((await phones.setTls(undefined)).revoked, 0);
   phones = await restart();
-  assert.ok(await accepts(phones, RELEASED_KEY));
+  assert.ok(await accepts(phones, plainKey));
 
   await phones.add({ name: 'Not scanned' });
   assert.equal((await phones.setTls(choice)).revoked, 1);
   assert.deepEqual(phones.list().phones, []);
   const key = await pair(phones);
-  assert.equal(await accepts(phones, RELEASED_KEY), false);
+  assert.equal(await accepts(phones, plainKey), false);
   assert.equal((await phones.setTls(choice)).revoked, 0);
   phones = await restart();
   assert.ok(await accepts(phones, key));
