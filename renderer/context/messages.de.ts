@@ -5,7 +5,7 @@ export default {
   context: {
     phoneLocked: 'Dieses Handy hat keinen Zugriff',
     phoneLockedText:
-      'Der Zugriff wurde widerrufen, der Code ist abgelaufen oder wurde schon verwendet, oder das Handy war 30 Tage nicht verbunden. Wählen Sie am Computer „Team“, dann „Handy verbinden“, und scannen Sie den neuen Code.',
+      'Der Code ist nicht mehr gültig, der Zugriff wurde widerrufen, oder das Handy war 30 Tage nicht verbunden (ein iPhone eine Woche). Wählen Sie am Computer „Team“, dann „Handy verbinden“, und scannen Sie den neuen Code.',
     newerRelease: `{ $count ->
       [one] 1 von { $total } Geräten hat eine neuere Version von Ringleaf
      *[other] { $count } von { $total } Geräten haben eine neuere Version von Ringleaf

@@ -3,7 +3,7 @@ import { translator } from '../../main/shared/i18n/translator.ts';
 export const t = translator('context', {
   phoneLocked: 'This phone doesn’t have access',
   phoneLockedText:
-    'Access was revoked, the code has expired or was already used, or the phone hasn’t connected in 30 days. On your computer, go to Team, select Connect a phone and scan the new code.',
+    'The code is no longer valid, access was revoked, or the phone hasn’t connected in 30 days (a week on an iPhone). On your computer, go to Team, select Connect a phone and scan the new code.',
   newerRelease: `{ $count ->
     [one] 1 of { $total } devices has a newer version of Ringleaf
    *[other] { $count } of { $total } devices have a newer version of Ringleaf

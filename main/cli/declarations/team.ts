@@ -229,10 +229,7 @@ team has one.`,
         words: '[ACTION] [NAME] [CERT] [KEY]',
         does: 'Manage HTTPS for phones',
         options: ['yes'],
-        actions: {
-          'on NAME CERT_FILE [KEY_FILE]': 'Serve phones at https://NAME',
-          off: 'Serve phones without encryption',
-        },
+        actions: { 'on NAME CERT_FILE [KEY_FILE]': 'Serve phones at https://NAME', off: 'Serve phones without HTTPS' },
         more: `Without an action, shows the current certificate. KEY_FILE defaults to CERT_FILE. Turning HTTPS on
 or off revokes every phone's key.`,
         examples: ['ringleaf phone-tls'],
