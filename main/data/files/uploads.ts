@@ -3,7 +3,7 @@
  *
  *     body ─► cut ─► write the new parts, a few at a time ─► manifest
  *
- * An upload buffers only a few parts, and keeps no state in memory between attempts.
+ * An upload buffers only a few parts, and a later attempt needs no state in memory.
  */
 import { copyWithHeadroom } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
@@ -93,12 +93,22 @@ export interface UploadsInit {
 const MEBIBYTE = 1024 * 1024;
 /** Free disk space is checked after this many new parts (about 16 MiB). */
 const LOOK_EVERY = 32;
+/** A window that sends no part for this long has paused its upload, or has gone. */
+const PART_GAP_MS = 5_000;
 
 export class Uploads {
   readonly #init: UploadsInit;
+  #streams = 0;
+  /** The latest part that was sent separately, until its upload finishes. */
+  #lastPart: { readonly id: string; readonly atMs: number } | undefined;
 
   constructor(init: UploadsInit) {
     this.#init = init;
+  }
+
+  /** Whether a file is arriving. Between its parts, the engine has no write under way. */
+  get isReceiving(): boolean {
+    return this.#streams > 0 || this.#init.parts.clock.nowMs() - (this.#lastPart?.atMs ?? -Infinity) < PART_GAP_MS;
   }
 
   /** Returns the SHA-256 of each `PART_BYTES` that earlier attempts have stored from the start of the file. */
@@ -138,6 +148,7 @@ export class Uploads {
       ...(writeId !== undefined && { writeId }),
       isAwaited: false,
     });
+    this.#lastPart = { id, atMs: this.#init.parts.clock.nowMs() };
     return hash;
   }
 
@@ -163,6 +174,15 @@ export class Uploads {
 
   /** @throws ApiError `VALUE_TOO_LARGE`, `QUORUM_UNREACHABLE`, `STORE_READ_ONLY`, `BAD_REQUEST`, `NOT_FOUND`. */
   async store(incoming: Incoming, body: AsyncIterable<Buffer>): Promise<EncodedManifest> {
+    this.#streams += 1;
+    try {
+      return await this.#store(incoming, body);
+    } finally {
+      this.#streams -= 1;
+    }
+  }
+
+  async #store(incoming: Incoming, body: AsyncIterable<Buffer>): Promise<EncodedManifest> {
     const { uploadId, from = 0, size: told } = incoming;
     const beganMs = this.#init.parts.clock.wallMs();
     const bytesMax = await this.#init.folders.mustFit(incoming, told ?? 0);
@@ -198,6 +218,7 @@ export class Uploads {
 
   async #finish(name: KeyName, upload: UploadName, manifest: Manifest, tookMs: number): Promise<EncodedManifest> {
     await this.#init.chunked.finish(name, upload, manifest, tookMs);
+    if (this.#lastPart?.id === upload.id) this.#lastPart = undefined;
     return { value: encodeManifest(manifest), contentType: storedTypeOf(manifest) };
   }
 

@@ -87,6 +87,20 @@ function safetySinceStart(facts: SafetyFacts): Safety {
   return says(base.verdict, t.phrase('safe'), sentences(t.phrase('copiedDetail'), ...absent));
 }
 
+/** Unlike `closing`, `safety` also covers a large file that has not arrived completely. */
+export function whileReceiving(safety: Safety): Safety {
+  if (!safety.isSafe && safety.verdict !== 'one-copy') return safety;
+  const phrases = { words: t.phrase('syncing'), detail: t.phrase('receivingDetail') };
+  return {
+    ...safety,
+    verdict: 'saving',
+    isSafe: false,
+    words: phrases.words.text,
+    detail: phrases.detail.text,
+    phrases,
+  };
+}
+
 /** Unlike `closing`, `safety` also covers the saves in mirrors. Only a read-only disk is worse. */
 export function withHeldSaves(safety: Safety, held: readonly HeldSave[]): Safety {
   if (held.length === 0 || safety.verdict === 'read-only') return safety;

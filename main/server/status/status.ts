@@ -11,7 +11,7 @@ import type { Files } from '../../data/files/files.ts';
 import type { TeamLevel } from '../../team/level.ts';
 import type { DeviceReports } from '../../team/reports/device-reports.ts';
 import { english, type Text } from '../../shared/phrases.ts';
-import { type ClosingFacts, closingOf, type SafetyFacts, safetyOf, withHeldSaves } from './closing.ts';
+import { type ClosingFacts, closingOf, type SafetyFacts, safetyOf, whileReceiving, withHeldSaves } from './closing.ts';
 import { copiesOf } from './copies.ts';
 import { countUnsyncedChanges } from './unsynced-changes.ts';
 import type {
@@ -185,9 +185,10 @@ function closingFrom(source: StatusSource): Pick<Status, 'closing' | 'safety'> {
   // `closing` counts one copy as enough if the ring has no place for another, but must not call it safe in words.
   const { words, detail, phrases } = safety;
   const isMisleading = closing.isSafe && safety.verdict === 'one-copy';
+  const isReceiving = engine !== undefined && source.session.files.uploads.isReceiving;
   return {
     closing: isMisleading ? { ...closing, words, detail, ...(phrases && { phrases }) } : closing,
-    safety: withHeldSaves(safety, source.unstoredFiles().held),
+    safety: withHeldSaves(isReceiving ? whileReceiving(safety) : safety, source.unstoredFiles().held),
   };
 }
 

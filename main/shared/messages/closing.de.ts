@@ -48,6 +48,7 @@ export default {
       [one] 1 Änderung wird mit anderen Geräten synchronisiert.
      *[other] { $digits } Änderungen werden mit anderen Geräten synchronisiert.
     } Das dauert einen Moment.`,
+    receivingDetail: 'Eine Datei wird hinzugefügt. Lassen Sie Ringleaf laufen, bis sie gespeichert ist.',
     storing: 'Datei wird gespeichert …',
     storingDetail: 'Eine Datei, die in einem anderen Programm gespeichert wurde, wird übernommen.',
     converting: `{ $to ->

@@ -42,6 +42,7 @@ export const t = translator('closing', {
     [one] Syncing 1 change to other devices.
    *[other] Syncing { $digits } changes to other devices.
   } This should only take a moment.`,
+  receivingDetail: 'A file is being added. Keep Ringleaf running until it’s stored.',
   storing: 'Saving file…',
   storingDetail: 'Saving changes made to a file in another app.',
   converting: `{ $to ->
