@@ -4,7 +4,7 @@ import { release } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { app, type BrowserWindow, dialog, Notification, shell } from 'electron';
-import type { DesktopRequest, DesktopState, KeychainStatus } from '../contract/device/desktop.ts';
+import type { DesktopRequest, DesktopState, KeychainStatus, UploadState } from '../contract/device/desktop.ts';
 import type { Launch } from './launch.ts';
 import { notificationText, unstoredText } from './conflict-notifications.ts';
 import { diagnosticsText, LOG_TAIL_BYTES } from './diagnostics.ts';
@@ -56,6 +56,9 @@ export class Companion {
   #lastMessage = '';
   #lastFolder: string | undefined;
   #hasUnsavedTyping = false;
+  #uploads: UploadState = 'none';
+  /** Outlasts the uploads until the member's status includes their files. */
+  #uploadsInTray: UploadState = 'none';
 
   constructor(parts: CompanionParts) {
     this.#parts = parts;
@@ -138,6 +141,18 @@ export class Companion {
     this.#drawTray();
   }
 
+  get uploads(): UploadState {
+    return this.#uploads;
+  }
+
+  async setUploads(state: UploadState): Promise<void> {
+    if (state === this.#uploads) return;
+    this.#uploads = state;
+    if (state === 'none') await this.watches.of(this.team)?.refresh();
+    this.#uploadsInTray = this.#uploads;
+    this.#drawTray();
+  }
+
   /** Creates the tray icon if the desktop has a tray. Otherwise resolves, and keeps looking in the background. */
   async start(): Promise<void> {
     if (await hasTrayHost(process.platform)) this.#createTray();
@@ -175,6 +190,21 @@ export class Companion {
     return response === 0;
   }
 
+  /** Whether the page may be reloaded. Asks if that would drop uploads. */
+  async confirmReload(window: BrowserWindow): Promise<boolean> {
+    if (this.#uploads === 'none') return true;
+    const { response } = await dialog.showMessageBox(window, {
+      type: 'warning',
+      message: t('reloadDuringUploads'),
+      detail: t('reloadDuringUploadsDetail'),
+      buttons: [t('reload'), t('cancel')],
+      defaultId: 1,
+      cancelId: 1,
+      noLink: true,
+    });
+    return response === 0;
+  }
+
   get checksSpelling(): boolean {
     return this.#settings.now.spelling;
   }
@@ -198,6 +228,7 @@ export class Companion {
     if (request.type === 'state' || request.type === 'open-file') this.#publishState();
     if (request.type === 'language' && isLanguageChoice(request.choice)) this.#setLanguage(request.choice);
     if (request.type === 'typing') this.hasUnsavedTyping = request.isUnsaved;
+    if (request.type === 'uploads') void this.setUploads(request.state);
     if (request.type === 'show-log') this.showLog();
     if (request.type === 'save-diagnostics') void this.saveDiagnostics(window);
     if (request.type === 'choose-folder') void this.#chooseFolder(window);
@@ -285,9 +316,10 @@ export class Companion {
 
   #drawTray(): void {
     try {
+      const page = { hasUnsavedTyping: this.#hasUnsavedTyping, uploads: this.#uploadsInTray };
       const teams = this.watches.facts.map(({ id, facts }) => ({
         id,
-        facts: { ...facts, hasUnsavedTyping: this.#hasUnsavedTyping && id === this.team },
+        facts: { ...facts, ...(id === this.team && page) },
       }));
       const { notifications, keyNames } = this.#settings.now;
       const missed = this.#missed

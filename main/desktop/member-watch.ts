@@ -267,12 +267,12 @@ export class MemberWatch {
     clearTimeout(this.#nextRefresh?.timer);
     const timer = setTimeout(() => {
       this.#nextRefresh = undefined;
-      void this.#refresh();
+      void this.refresh();
     }, delayMs).unref();
     this.#nextRefresh = { delayMs, timer };
   }
 
-  async #refresh(): Promise<void> {
+  async refresh(): Promise<void> {
     const link = this.#link;
     if (link === null) return;
     try {

@@ -14,6 +14,7 @@ export interface MenuActions {
   readonly icon: string;
   readonly onRoute: (route: string) => void;
   readonly onCommand: (command: DesktopCommand) => void;
+  readonly onReload: () => void;
   readonly onSaveDiagnostics: () => void;
   readonly onShowLog: () => void;
 }
@@ -36,7 +37,7 @@ export function setMenu(actions: MenuActions, screens: readonly GoMenuEntry[], i
       ...(IS_MAC ? [{ role: 'appMenu', submenu: appMenu(actions) } as const] : []),
       { role: 'fileMenu', label: menuName('file', platform), submenu: fileMenu(actions, isReadOnly) },
       { role: 'editMenu', label: menuName('edit', platform), submenu: editMenu(actions) },
-      { label: menuName('view', platform), submenu: viewMenu() },
+      { label: menuName('view', platform), submenu: viewMenu(actions) },
       { label: menuName('go', platform), submenu: goMenu(actions, screens) },
       { role: 'windowMenu', label: menuName('window', platform), submenu: windowMenu() },
       { role: 'help', label: menuName('help', platform), submenu: helpMenu(actions) },
@@ -104,12 +105,14 @@ function pastePlain(contents: WebContents | null): void {
     .catch((error: unknown) => console.error(`cannot paste as plain text: ${String(error)}`));
 }
 
-function viewMenu(): Item[] {
+function viewMenu({ onReload }: MenuActions): Item[] {
+  // The role `reload` would drop uploads without asking.
+  const reload: Item = { label: t('reload'), accelerator: 'CmdOrCtrl+R', click: onReload };
   return [
     ...roles('resetZoom', 'zoomIn', 'zoomOut'),
     ...ZOOM_KEYS.map(([role, accelerator]) => ({ role, accelerator, visible: false })),
     ...roles('togglefullscreen'),
-    ...(app.isPackaged ? [] : roles('reload', 'toggleDevTools')),
+    ...(app.isPackaged ? [] : [reload, ...roles('toggleDevTools')]),
   ];
 }
 

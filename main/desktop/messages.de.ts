@@ -83,6 +83,11 @@ export default {
     alone: 'Noch keine anderen Geräte',
     isolated: 'Keine anderen Geräte online',
     fetching: 'Teamdaten werden synchronisiert…',
+    uploads: `{ $state ->
+      [paused] Upload angehalten
+      [failed] Upload fehlgeschlagen
+     *[running] Wird hochgeladen…
+    }`,
     inSync: `{ $count ->
       [one] Mit 1 anderen Gerät synchronisiert
      *[other] Mit { $count } anderen Geräten synchronisiert
@@ -161,7 +166,12 @@ export default {
       'Ringleaf wird danach beendet, spätestens in { $limit }. Wenn Sie jetzt beenden, gehen keine gespeicherten Daten verloren, aber Sie müssen die Verschlüsselung möglicherweise erneut umstellen.',
     filesInTransit: 'Es werden noch Dateien übertragen',
     filesInTransitDetail:
-      'Ringleaf wird nach der Übertragung beendet, spätestens in { $limit }. Unvollständige Dateien müssen Sie erneut hinzufügen oder speichern.',
+      'Ringleaf wird nach der Übertragung beendet. Wenn Sie jetzt beenden, müssen Sie unvollständige Dateien erneut hinzufügen oder speichern.',
+    uploadsStalled: 'Einige Uploads sind nicht abgeschlossen',
+    uploadsStalledDetail:
+      'Sie wurden angehalten oder sind fehlgeschlagen. Wenn Sie jetzt beenden, müssen Sie diese Dateien erneut hinzufügen.',
+    reloadDuringUploads: 'Neu laden und die Uploads abbrechen?',
+    reloadDuringUploadsDetail: 'Unvollständige Dateien müssen Sie erneut hinzufügen.',
     minutes: '{ $count } Minuten',
     seconds: '{ $count } Sekunden',
 

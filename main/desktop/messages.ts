@@ -84,6 +84,11 @@ export const t = translator('desktop', {
   alone: 'No other devices yet',
   isolated: 'No other devices online',
   fetching: 'Syncing team data…',
+  uploads: `{ $state ->
+    [paused] Upload paused
+    [failed] Upload failed
+   *[running] Uploading…
+  }`,
   inSync: `{ $count ->
     [one] Synced with 1 other device
    *[other] Synced with { $count } other devices
@@ -159,7 +164,11 @@ export const t = translator('desktop', {
     'Ringleaf will quit when this finishes, or in { $limit } at the latest. If you quit now, no saved data is lost, but you may need to change the encryption setting again.',
   filesInTransit: 'Files are still transferring',
   filesInTransitDetail:
-    'Ringleaf will quit when they finish, or in { $limit } at the latest. You’ll need to add or save any unfinished files again.',
+    'Ringleaf will quit when they finish. If you quit now, you’ll need to add or save the unfinished files again.',
+  uploadsStalled: 'Some uploads aren’t finished',
+  uploadsStalledDetail: 'They’re paused or have failed. If you quit now, you’ll need to add these files again.',
+  reloadDuringUploads: 'Reload and cancel the uploads?',
+  reloadDuringUploadsDetail: 'You’ll need to add the unfinished files again.',
   minutes: '{ $count } minutes',
   seconds: '{ $count } seconds',
 

@@ -29,7 +29,7 @@ const requestSchema = v.variant('type', [
   v.strictObject({ type: v.literal('working-copy'), path: v.string(), action: v.picklist(['open', 'show']) }),
   v.strictObject({ type: v.literal('erase-storage'), items: v.array(v.strictTuple([v.string(), v.string()])) }),
   v.strictObject({ type: v.literal('storage-change'), name: v.string(), value: v.nullable(v.string()) }),
-  v.strictObject({ type: v.literal('adding'), isAdding: v.boolean() }),
+  v.strictObject({ type: v.literal('uploads'), state: v.picklist(['none', 'running', 'paused', 'failed']) }),
   v.strictObject({ type: v.literal('typing'), isUnsaved: v.boolean() }),
   v.strictObject({ type: v.literal('drafts'), hasDrafts: v.boolean() }),
   v.strictObject({ type: v.literal('language'), choice: v.custom<string>(isLanguageChoice) }),

@@ -9,13 +9,16 @@
  *       ▼
  *     draining ──(SILENT_MS)──→ shown ──delivered, deadline, "Quit anyway"──→ quit
  *                                 └── "Keep Ringleaf open" ──→ cancelled
+ *
+ * Quitting does drop an unfinished file transfer, so no deadline applies to one while a user can decide.
  */
+import type { UploadState } from '../contract/device/desktop.ts';
 import { t } from './messages.ts';
 
 /** The progress window appears only after this delay. Most handoffs finish sooner. */
 export const SILENT_MS = 700;
 export const QUIT_DEADLINE_MS = 20_000;
-/** Applies after the user clicks "Wait", and to file transfers and conversions, which would have to start again. */
+/** Applies after the user clicks "Wait", and to conversions, which would have to start again. */
 export const WAIT_DEADLINE_MS = 10 * 60_000;
 /** The sender of a SIGTERM usually kills the process after an unknown delay. */
 export const SIGTERM_DEADLINE_MS = 4_000;
@@ -44,8 +47,6 @@ export interface QuitRun {
   readonly deadlineAt: number;
   /** The total time limit, which is displayed. A countdown would reload the page every second. */
   readonly limitMs: number;
-  /** True if the limit is the longer one for file transfers. */
-  readonly isForFiles: boolean;
   /** True if a user is present to see the progress window. */
   readonly visible: boolean;
 }
@@ -58,19 +59,15 @@ export type QuitAction =
 /**
  * @param now Monotonic time in milliseconds.
  * @param visible `false` for SIGTERM or the end of the session.
- * @param hasFiles See `quitAction`.
  */
-export function beginQuit(now: number, visible: boolean, hasFiles = false): QuitRun {
-  const isForFiles = visible && hasFiles;
-  const limitMs = !visible ? SIGTERM_DEADLINE_MS : isForFiles ? WAIT_DEADLINE_MS : QUIT_DEADLINE_MS;
-  return { askedAt: now, deadlineAt: now + limitMs, limitMs, isForFiles, visible };
+export function beginQuit(now: number, visible: boolean): QuitRun {
+  const limitMs = visible ? QUIT_DEADLINE_MS : SIGTERM_DEADLINE_MS;
+  return { askedAt: now, deadlineAt: now + limitMs, limitMs, visible };
 }
 
-/** Switches to the shorter deadline once the file transfers have ended. */
-export function afterFiles(run: QuitRun, now: number, hasFiles: boolean): QuitRun {
-  return run.isForFiles && !hasFiles
-    ? { ...run, deadlineAt: now + QUIT_DEADLINE_MS, limitMs: QUIT_DEADLINE_MS, isForFiles: false }
-    : run;
+/** Restarts the time limit while file transfers are unfinished, if a user is present. */
+export function forTransfers(run: QuitRun, now: number, transfers: UploadState): QuitRun {
+  return run.visible && transfers !== 'none' ? { ...run, deadlineAt: now + run.limitMs } : run;
 }
 
 /** Switches to the longer deadline once a conversion is seen, if a user is present. */
@@ -82,28 +79,28 @@ export function forConversion(run: QuitRun, now: number, waiting: Waiting | null
 
 /** Extends the deadline after the user clicks "Wait". */
 export function extendDeadline(run: QuitRun, now: number): QuitRun {
-  return { ...run, deadlineAt: now + WAIT_DEADLINE_MS, limitMs: WAIT_DEADLINE_MS, isForFiles: false };
+  return { ...run, deadlineAt: now + WAIT_DEADLINE_MS, limitMs: WAIT_DEADLINE_MS };
 }
 
 /**
  * @param waiting `null` if the member does not respond.
- * @param hasFiles True while files are being uploaded or downloaded. Quitting would abort them.
+ * @param transfers The state of the window's uploads and downloads.
  * @param hasUnsavedTyping True while the window has typing that the member has not stored.
  */
 export function quitAction(
   run: QuitRun,
   waiting: Waiting | null,
   now: number,
-  hasFiles = false,
+  transfers: UploadState = 'none',
   hasUnsavedTyping = false,
 ): QuitAction {
   if (now >= run.deadlineAt) return { kind: 'quit' };
   const limit = formatLimit(run.limitMs);
   const elapsedMs = now - run.askedAt;
-  if (hasFiles && run.visible)
-    return elapsedMs < SILENT_MS
-      ? { kind: 'wait' }
-      : { kind: 'show', words: t('filesInTransit'), detail: t('filesInTransitDetail', { limit }) };
+  if (transfers !== 'none' && run.visible) {
+    const cause = transfers === 'running' ? 'filesInTransit' : 'uploadsStalled';
+    return elapsedMs < SILENT_MS ? { kind: 'wait' } : { kind: 'show', words: t(cause), detail: t(`${cause}Detail`) };
+  }
   if (hasUnsavedTyping)
     return !run.visible || elapsedMs < SILENT_MS
       ? { kind: 'wait' }
@@ -142,8 +139,8 @@ export interface CloseFacts {
   /** `null` until the user has been asked. */
   readonly closeToTray: boolean | null;
   readonly quitting: boolean;
-  /** True while the page is uploading files. Closing the window would abort the uploads. */
-  readonly isAdding: boolean;
+  /** True while the page has unfinished uploads, which closing the window would drop. */
+  readonly hasUploads: boolean;
   readonly hasUnsavedTyping?: boolean;
 }
 
@@ -152,11 +149,11 @@ export function closeAction({
   hasTray,
   closeToTray,
   quitting,
-  isAdding,
+  hasUploads,
   hasUnsavedTyping = false,
 }: CloseFacts): 'close' | 'hide' | 'ask' | 'quit' {
   if (quitting) return 'close';
   if (hasTray && closeToTray !== false) return closeToTray === null ? 'ask' : 'hide';
   // Unlike closing, quitting waits for uploads and saves.
-  return isAdding || hasUnsavedTyping ? 'quit' : 'close';
+  return hasUploads || hasUnsavedTyping ? 'quit' : 'close';
 }

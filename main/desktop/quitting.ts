@@ -1,11 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { BrowserWindow } from 'electron';
+import type { UploadState } from '../contract/device/desktop.ts';
 import { QUIT_NOW_URL, QUIT_STAY_URL, QUIT_URL, QUIT_WAIT_URL } from './pages.ts';
 import {
-  afterFiles,
   ANSWER_MAX_MS,
   beginQuit,
   forConversion,
+  forTransfers,
   quitAction,
   type QuitAction,
   type QuitRun,
@@ -22,8 +23,8 @@ export interface QuittingParts {
   /** Used only on Linux. Other systems take the icon from the executable. */
   readonly icon: string;
   readonly waiting: () => Promise<Waiting | null>;
-  /** True while files are being uploaded or downloaded. */
-  readonly hasFiles: () => boolean;
+  /** The state of the window's uploads and downloads. */
+  readonly transfers: () => UploadState;
   readonly hasUnsavedTyping: () => boolean;
   /** Called when quitting begins. */
   readonly onBegin: () => void;
@@ -33,7 +34,7 @@ export interface QuittingParts {
   readonly onStay: () => void;
 }
 
-/** Runs the quit sequence. Only one runs at a time, and it always has a deadline. */
+/** Runs the quit sequence. Only one runs at a time. */
 export class Quitting {
   readonly #parts: QuittingParts;
   #run: QuitRun | null = null;
@@ -62,7 +63,7 @@ export class Quitting {
       if (!visible && this.#run.visible) this.#run = beginQuit(performance.now(), false);
       return;
     }
-    this.#run = beginQuit(performance.now(), visible, this.#parts.hasFiles());
+    this.#run = beginQuit(performance.now(), visible);
     this.#parts.onBegin();
     void this.#drain();
   }
@@ -85,14 +86,15 @@ export class Quitting {
 
   async #drain(): Promise<void> {
     for (;;) {
-      // A save that ends during the query may be missing from its result, so check the typing before it too.
+      // A save or an upload that ends during the query may be missing from its result, so check before it too.
       const wasUnsaved = this.#parts.hasUnsavedTyping();
+      const before = this.#parts.transfers();
       const waiting = await this.#ask();
       if (this.#run === null) return;
       const now = performance.now();
-      const hasFiles = this.#parts.hasFiles();
-      this.#run = forConversion(afterFiles(this.#run, now, hasFiles), now, waiting);
-      const move = quitAction(this.#run, waiting, now, hasFiles, wasUnsaved || this.#parts.hasUnsavedTyping());
+      const transfers = before === 'none' ? this.#parts.transfers() : before;
+      this.#run = forConversion(forTransfers(this.#run, now, transfers), now, waiting);
+      const move = quitAction(this.#run, waiting, now, transfers, wasUnsaved || this.#parts.hasUnsavedTyping());
       if (move.kind === 'quit') {
         this.#finish();
         return;

@@ -7,7 +7,9 @@ interface SessionWindow {
 
 interface SessionEndParts {
   readonly hasUnsavedTyping: () => boolean;
-  readonly quit: () => void;
+  readonly hasUploads: () => boolean;
+  /** @param asks Whether to show the window that lets the user cancel. */
+  readonly quit: (asks: boolean) => void;
   /** Blocks until the member has stopped. */
   readonly stopMemberSync: () => void;
 }
@@ -16,9 +18,9 @@ interface SessionEndParts {
 export function watchSessionEnd(window: SessionWindow, parts: SessionEndParts): void {
   // Another program can still cancel the shutdown, so the app keeps running unless the page needs time to save.
   window.on('query-session-end', (event) => {
-    if (!parts.hasUnsavedTyping()) return;
+    if (!parts.hasUnsavedTyping() && !parts.hasUploads()) return;
     event.preventDefault();
-    parts.quit();
+    parts.quit(parts.hasUploads());
   });
   // Electron terminates the process as soon as this listener returns.
   window.on('session-end', () => parts.stopMemberSync());

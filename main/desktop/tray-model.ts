@@ -1,4 +1,5 @@
 /** The content of the tray icon and its menu. `tray.ts` renders it. */
+import type { UploadState } from '../contract/device/desktop.ts';
 import { t } from './messages.ts';
 import type { MissedLine } from './missed-notifications.ts';
 
@@ -24,6 +25,8 @@ export interface DesktopFacts {
   readonly isConverting?: boolean;
   /** True while the window has typing that is not saved. The member does not know this. */
   readonly hasUnsavedTyping?: boolean;
+  /** The window's unfinished uploads. */
+  readonly uploads?: UploadState;
   /** An urgent problem, such as a full disk, removal from the team or safe mode. */
   readonly problem: string | null;
 }
@@ -94,7 +97,8 @@ export function trayModelOfTeams(teams: readonly TeamFacts[], pausedNotification
     return facts.conflicts === 0 ? [state] : [state, { kind: 'action', action: 'conflicts', team, label }];
   });
   // The tooltip is short, so the teams that are not safe to close come first.
-  const isUnsafe = ({ facts }: TeamFacts): number => Number(facts.notSafe !== null || facts.problem !== null);
+  const isUnsafe = ({ facts }: TeamFacts): number =>
+    Number(facts.notSafe !== null || facts.problem !== null || (facts.uploads ?? 'none') !== 'none');
   const lines = teams
     .toSorted((a, b) => isUnsafe(b) - isUnsafe(a))
     .map(({ facts }) => line(facts, trayStateText(facts)));
@@ -133,7 +137,7 @@ function lastItems(pausedNotifications: boolean): readonly TrayItem[] {
 
 /** Problems take precedence over conflicts, and conflicts over isolation. */
 export function trayState(facts: DesktopFacts): TrayState {
-  if (facts.problem !== null || facts.phase === 'stopped') return 'problem';
+  if (facts.problem !== null || facts.phase === 'stopped' || facts.uploads === 'failed') return 'problem';
   if (facts.conflicts > 0) return 'conflicts';
   return facts.members > 1 && facts.alive <= 1 ? 'alone' : 'fine';
 }
@@ -145,6 +149,7 @@ export function trayStateText(facts: DesktopFacts): string {
   if (facts.phase === 'stopped') return t('stopped');
   if (facts.isConverting === true) return t('converting');
   if (facts.team === null) return t('noTeam');
+  if (facts.uploads !== undefined && facts.uploads !== 'none') return t('uploads', { state: facts.uploads });
   if (facts.hasUnsavedTyping === true) return t('unsavedTyping');
   if (facts.members <= 1) return t('alone');
   if (facts.waiting > 0) return facts.notSafe ?? t('hintsQueued');

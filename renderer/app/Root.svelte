@@ -43,6 +43,15 @@
   $effect(() => {
     if (hasDrafts !== null) app.desktop.send({ type: 'drafts', hasDrafts });
   });
+  $effect(() => {
+    if (app.desktop.isAvailable) app.desktop.send({ type: 'uploads', state: app.pendingUploads.state });
+  });
+
+  /** The desktop app asks in its own dialogs. Electron would cancel the unload without a question. */
+  function onbeforeunload(event: BeforeUnloadEvent): void {
+    if (app.pendingUploads.isAny && !app.desktop.isAvailable) event.preventDefault();
+  }
+
   /** These are needed only when joining a team, so they load lazily. */
   const welcome = () => import('../manage/team/WelcomeView.svelte');
   const firstSync = () => import('../manage/team/FirstSyncView.svelte');
@@ -54,6 +63,7 @@
   const conflictCount = $derived(app.isReader || app.connection === 'refused' ? '' : app.conflictCount);
 </script>
 
+<svelte:window {onbeforeunload} onpagehide={() => features.uploads.handOver()} />
 <svelte:head>
   <title>{conflictCount === '' ? '' : `(${conflictCount}) `}{title}</title>
 </svelte:head>

@@ -3,11 +3,13 @@
   import {
     ArchiveRestore,
     CloudAlert,
+    CloudUpload,
     HardDrive,
     Hourglass,
     LoaderCircle,
     Lock,
     MonitorSmartphone,
+    Pause,
     Pencil,
     ShieldCheck,
   } from '@lucide/svelte';
@@ -35,6 +37,9 @@
     alone: MonitorSmartphone,
     unstored: CloudAlert,
     'read-only': Lock,
+    'upload-running': CloudUpload,
+    'upload-paused': Pause,
+    'upload-failed': CloudAlert,
     unsaved: Pencil,
     lost: CloudAlert,
   };

@@ -51,6 +51,7 @@ export class Features {
       isWithoutFolders: () => app.buckets?.length === 0,
       left: new UnfinishedUploads(windowStorage, newWriteId()),
     });
+    app.pendingUploads.add(() => this.uploads.state);
     const followFirstSync = (): void =>
       this.firstSync.update(app.status, app.members.find(({ self }) => self)?.joinProgress, performance.now());
     app.onRefreshed('status', () => {

@@ -24,6 +24,7 @@ import { Moves } from './moves.svelte.ts';
 import { notify } from '../ui/feedback/notices.ts';
 import { oneAtATime } from '../ui/one-at-a-time.ts';
 import { Overlays } from './overlays.svelte.ts';
+import { PendingUploads } from './pending-uploads.svelte.ts';
 import { PeopleState } from './people.svelte.ts';
 import { providePeople } from '../client/people.ts';
 import { ReadAhead } from '../client/read-ahead.ts';
@@ -83,6 +84,7 @@ export class App {
   readonly readAhead = new ReadAhead();
   readonly recent = new RecentPages(windowStorage);
   readonly unsavedTyping = new UnsavedTyping();
+  readonly pendingUploads = new PendingUploads(() => this.refreshTeam());
   readonly desktop = new Desktop(
     this.overlays,
     this.actions,

@@ -13,9 +13,6 @@ export class Desktop {
   /** `null` in a browser, and until the desktop app has responded. */
   state = $state.raw<DesktopState | null>(null);
 
-  /** Leaving the page would abort the uploads. */
-  isUploading = false;
-
   /** Whether the page runs in the desktop app. */
   readonly isAvailable = window.ringleaf?.desktop === true;
 
@@ -39,12 +36,6 @@ export class Desktop {
 
   set(name: Switch, on: boolean): void {
     this.send({ type: 'change', change: { [name]: on } });
-  }
-
-  /** Reports whether uploads are running. The desktop app waits for them before it quits. */
-  setUploading(isAdding: boolean): void {
-    this.isUploading = isAdding;
-    if (this.isAvailable) this.send({ type: 'adding', isAdding });
   }
 
   /** Sets the language of the tray, the menus and the notifications. */

@@ -19,6 +19,9 @@ export interface DesktopState {
   readonly said: string;
 }
 
+/** The state of a page's unfinished uploads, which leaving the page would drop. */
+export type UploadState = 'none' | 'running' | 'paused' | 'failed';
+
 /** Requests from the page to Electron's main process. */
 export type DesktopRequest =
   | { readonly type: 'state' | 'save-diagnostics' | 'show-log' }
@@ -30,8 +33,7 @@ export type DesktopRequest =
   | { readonly type: 'erase-storage'; readonly items: StorageItems }
   /** Reports a write to `localStorage` before the reply to `erase-storage`. A `value` of `null` removes the item. */
   | { readonly type: 'storage-change'; readonly name: string; readonly value: string | null }
-  /** Reports whether the page is uploading files. */
-  | { readonly type: 'adding'; readonly isAdding: boolean }
+  | { readonly type: 'uploads'; readonly state: UploadState }
   /** Reports whether the page has typing that is not saved. */
   | { readonly type: 'typing'; readonly isUnsaved: boolean }
   /** Reports whether the page's team has drafts, including those of earlier runs. */

@@ -24,7 +24,7 @@
     {:else if safety.verdict === 'lost'}
       <p data-testid="closing-lost">{t('stoppedHint')}</p>
     {:else if safety.closing === undefined}
-      <p data-testid="closing-unsaved">{t('unsavedTypingHint')}</p>
+      <p data-testid="closing-unsaved">{safety.hint}</p>
     {:else if safety.inTeam !== undefined}
       <h2>{safety.inTeam}</h2>
       <p>{visible(closingText(safety.closing).detail)}</p>

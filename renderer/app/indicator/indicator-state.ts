@@ -1,4 +1,5 @@
 /** Decides what the status indicator says. Offline devices are normal, so they never colour it. */
+import type { UploadState } from '../../../main/contract/device/desktop.ts';
 import type { Job, Safety as MemberSafety } from '../../../main/contract/index.ts';
 import { closingText } from '../../../main/shared/phrases.ts';
 import { visible } from '../../../main/shared/visible.ts';
@@ -8,8 +9,15 @@ import { t as common } from '../messages.ts';
 import { t } from './messages.ts';
 
 export interface Safety {
-  readonly verdict: MemberSafety['verdict'] | 'unsaved' | 'lost' | 'connected';
+  readonly verdict:
+    | MemberSafety['verdict']
+    | `upload-${Exclude<UploadState, 'none'>}`
+    | 'unsaved'
+    | 'lost'
+    | 'connected';
   readonly text: string;
+  /** Explains a verdict of the window's own. */
+  readonly hint?: string;
   readonly closing?: MemberSafety;
   /** Names the team of `closing`, if it is not this window's. */
   readonly inTeam?: string;
@@ -20,7 +28,11 @@ export function safetyOf(app: App): Safety {
   if (own === undefined) return { verdict: 'lost', text: app.isPhone ? t('notConnected') : common('stopped') };
   if (app.isPhone && app.status?.membership?.status === 'removed')
     return { verdict: 'lost', text: t('computerRemoved') };
-  const unsaved = { verdict: 'unsaved', text: common('unsavedTyping') } as const;
+  const { state } = app.pendingUploads;
+  // Closing would lose an upload, so it replaces every verdict but those that explain why nothing can be saved.
+  if (state !== 'none' && (app.isPhone || (own.verdict !== 'read-only' && own.verdict !== 'unstored')))
+    return { verdict: `upload-${state}`, text: t('uploads', { state }), hint: t('uploadsHint', { state }) };
+  const unsaved = { verdict: 'unsaved', text: common('unsavedTyping'), hint: common('unsavedTypingHint') } as const;
   // The member's verdict is about the computer, not the phone.
   if (app.isPhone) return app.unsavedTyping.isAny ? unsaved : { verdict: 'connected', text: t('connected') };
   // Closing the app stops every team, so another team's no replaces this team's yes.
@@ -41,7 +53,7 @@ function withWindowVerdict(safety: MemberSafety): MemberSafety {
 }
 
 export function toneOf({ verdict }: Safety, needsBackup: boolean): 'danger' | 'warn' | 'ok' | 'neutral' {
-  if (verdict === 'unstored' || verdict === 'read-only' || verdict === 'lost') return 'danger';
+  if (['unstored', 'read-only', 'lost', 'upload-failed'].includes(verdict)) return 'danger';
   if (needsBackup) return 'warn';
   return verdict === 'safe' || verdict === 'covered' || verdict === 'connected' ? 'ok' : 'neutral';
 }

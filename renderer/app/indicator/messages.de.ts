@@ -23,6 +23,15 @@ export default {
     checkBackup: 'Sicherung prüfen',
     keepEverywhere: 'Alles auf jedem Gerät behalten?',
     updateAvailable: 'Update verfügbar',
+    uploads: `{ $state ->
+      [paused] Upload angehalten
+      [failed] Upload fehlgeschlagen
+     *[running] Wird hochgeladen…
+    }`,
+    uploadsHint: `{ $state ->
+      [running] Lassen Sie dieses Fenster geöffnet, bis Ihre Dateien hochgeladen sind.
+     *[other] Einige Dateien sind noch nicht hochgeladen. Setzen Sie die Uploads fort oder brechen Sie sie ab, bevor Sie dieses Fenster schließen.
+    }`,
     filesAdded: `{ $count ->
       [one] 1 Datei hinzugefügt
      *[other] { $count } Dateien hinzugefügt

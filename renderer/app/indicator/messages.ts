@@ -21,6 +21,15 @@ export const t = translator('indicator', {
   checkBackup: 'Check backup',
   keepEverywhere: 'Keep everything on every device?',
   updateAvailable: 'Update available',
+  uploads: `{ $state ->
+    [paused] Upload paused
+    [failed] Upload failed
+   *[running] Uploading…
+  }`,
+  uploadsHint: `{ $state ->
+    [running] Keep this window open until your files are uploaded.
+   *[other] Some files aren’t uploaded yet. Resume or cancel their uploads before you close this window.
+  }`,
   filesAdded: `{ $count ->
     [one] 1 file added
    *[other] { $count } files added

@@ -4,17 +4,19 @@
   import IconButton from '../../ui/controls/IconButton.svelte';
   import { formatSize } from '../../ui/format/size.ts';
   import { visible } from '../../../main/shared/visible.ts';
-  import { getApp } from '../../context/app.svelte.ts';
-  import type { Upload } from './uploads.svelte.ts';
+  import type { Upload, UploadStage } from './uploads.svelte.ts';
   import { getUploads } from './uploads.svelte.ts';
   import { t } from './messages.ts';
 
-  const { desktop } = getApp();
   const uploads = getUploads();
-  $effect(() => desktop.setUploading(uploads.isBusy));
   const unfinished = $derived(uploads.all.filter(({ stage }) => stage !== 'done'));
-  const lost = $derived(unfinished.filter(({ stage }) => stage === 'lost').length);
-  const left = $derived(unfinished.length - lost);
+  const countOf = (...stages: readonly UploadStage[]): number =>
+    unfinished.filter(({ stage }) => stages.includes(stage)).length;
+  const heading = $derived.by(() => {
+    const [running, failed] = [countOf('waiting', 'sending'), countOf('failed', 'lost')];
+    if (running > 0) return t('uploadsRunning', { count: running });
+    return failed > 0 ? t('uploadsLost', { count: failed }) : t('uploadsPaused', { count: unfinished.length });
+  });
 
   /** How long the status reports finished uploads. */
   const DONE_SHOWN_MS = 20_000;
@@ -33,7 +35,7 @@
 
 {#if unfinished.length > 0}
   <section aria-label={t('uploads')} data-testid="uploads">
-    <p role="status">{left > 0 ? t('uploadsRunning', { count: left }) : t('uploadsLost', { count: lost })}</p>
+    <p role="status">{heading}</p>
     <ul>
       {#each unfinished as upload (upload.id)}
         {const title = $derived(visible(upload.title))}

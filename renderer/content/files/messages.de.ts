@@ -83,6 +83,10 @@ export default {
       [one] 1 Datei wird hochgeladen
      *[other] { $count } Dateien werden hochgeladen
     }`,
+    uploadsPaused: `{ $count ->
+      [one] 1 Upload angehalten
+     *[other] { $count } Uploads angehalten
+    }`,
     uploadsLost: `{ $count ->
       [one] 1 Datei konnte nicht hochgeladen werden
      *[other] { $count } Dateien konnten nicht hochgeladen werden

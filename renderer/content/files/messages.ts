@@ -76,6 +76,10 @@ export const t = translator('files', {
     [one] Uploading 1 file
    *[other] Uploading { $count } files
   }`,
+  uploadsPaused: `{ $count ->
+    [one] 1 upload paused
+   *[other] { $count } uploads paused
+  }`,
   uploadsLost: `{ $count ->
     [one] Couldn’t upload 1 file
    *[other] Couldn’t upload { $count } files

@@ -1,4 +1,5 @@
 /** The upload queue. Files are sent one at a time, and each can be paused and resumed. */
+import type { UploadState } from '../../../main/contract/device/desktop.ts';
 import type { KeyName } from '../../../main/contract/index.ts';
 import type { DroppedFile } from './dropped-files.ts';
 import { contentTypeOf } from './file-type.ts';
@@ -45,6 +46,8 @@ export interface Place {
   readonly isNew?: true;
 }
 
+/** The time of a heartbeat that has expired. */
+const EXPIRED_MS = 0;
 const FIRST_PLACE: Place = { bucket: FIRST_FOLDER, folder: '', isNew: true };
 
 interface Job extends Place {
@@ -66,7 +69,8 @@ interface Replacement {
 
 /** The files that were added together, and are undone together. */
 interface Batch {
-  readonly ids: number[];
+  /** The path of each file, by the id of its upload. */
+  readonly paths: Map<number, string>;
   readonly written: Map<number, Written>;
   /** Settles when the latest attempt to send one of the files has ended. */
   sending?: Promise<void>;
@@ -104,11 +108,17 @@ export class UploadQueue {
   readonly isBusy = $derived(
     this.all.some(({ stage }) => stage === 'waiting' || stage === 'sending') || this.#attaching > 0,
   );
+  /** Lost uploads do not count, because this window does not have their files. */
+  readonly state: UploadState = $derived.by(() => {
+    if (this.isBusy) return 'running';
+    if (this.all.some(({ stage }) => stage === 'failed')) return 'failed';
+    return this.all.some(({ stage }) => stage === 'stopped') ? 'paused' : 'none';
+  });
 
   constructor(init: UploadsInit) {
     this.#init = init;
     this.adoptUnfinished();
-    // Check again later, because the heartbeat of a recently closed window has not expired yet.
+    // Check again later, because the heartbeat of a window that has just crashed has not expired yet.
     if (init.left !== undefined) setTimeout(() => this.adoptUnfinished(), HEARTBEAT_TIMEOUT_MS);
   }
 
@@ -121,19 +131,19 @@ export class UploadQueue {
   }
 
   add(place: Place, files: readonly DroppedFile[]): void {
-    const batch: Batch = { ids: [], written: new Map() };
+    const batch: Batch = { paths: new Map(), written: new Map() };
     for (const dropped of files) {
       const again = [...this.#lost].find(([, { title, size }]) => title === dropped.path && size === dropped.file.size);
       if (again !== undefined) this.dismiss(again[0]);
       const id = ++this.#lastId;
-      batch.ids.push(id);
+      batch.paths.set(id, dropped.path);
       this.#jobs.set(id, { ...place, id, dropped, batch, writeId: newWriteId(), stop: new AbortController() });
       this.all = [
         ...this.all,
         { id, title: dropped.path, size: dropped.file.size, sent: 0, stage: 'waiting', name: null, error: '' },
       ];
     }
-    if (files[0] !== undefined) this.#pushStep(batch, files[0].path);
+    if (files.length > 0) this.#pushStep(batch);
     this.#persist();
     void this.#drain();
   }
@@ -146,7 +156,7 @@ export class UploadQueue {
       bucket: name.bucket,
       folder: '',
       dropped: { file, path: name.key },
-      batch: { ids: [id], written: new Map() },
+      batch: { paths: new Map([[id, name.key]]), written: new Map() },
       replaces,
       writeId: newWriteId(),
       stop: new AbortController(),
@@ -156,14 +166,23 @@ export class UploadQueue {
     void this.#drain();
   }
 
-  #pushStep(batch: Batch, firstPath: string): void {
+  #pushStep(batch: Batch): void {
     const { app } = this.#init;
-    const { ids, written } = batch;
+    const { paths, written } = batch;
+    const unfinished = () => this.all.filter(({ id, stage }) => paths.has(id) && stage !== 'done').map(({ id }) => id);
     app?.undo.push({
-      label: undoText('uploaded', { title: visibleTitle(firstPath), others: ids.length - 1 }),
-      isLive: () => written.size > 0 || this.all.some(({ id }) => ids.includes(id)),
+      get label() {
+        const left = unfinished();
+        // Cancelled files are left out.
+        const [first = '', ...others] = [...paths].flatMap(([id, path]) =>
+          written.has(id) || left.includes(id) ? [path] : [],
+        );
+        const values = { title: visibleTitle(first), others: others.length };
+        return undoText(left.length > 0 ? 'uploading' : 'uploaded', values);
+      },
+      isLive: () => unfinished().length > 0 || written.size > 0,
       undo: async () => {
-        for (const id of ids) this.dismiss(id);
+        for (const id of paths.keys()) this.dismiss(id);
         // A write that is under way cannot be aborted.
         await batch.sending;
         return discardUnchanged(app, [...written.values()]);
@@ -226,8 +245,13 @@ export class UploadQueue {
     this.#persist();
   }
 
+  /** Call when the page unloads, so that the next window lists the unfinished uploads at once. */
+  handOver(): void {
+    this.#persist(EXPIRED_MS);
+  }
+
   /** Stores the unfinished uploads for the next window, and keeps the heartbeat running while there are any. */
-  #persist(): void {
+  #persist(heartbeatMs = Date.now()): void {
     const { left } = this.#init;
     if (left === undefined) return;
     const listed = this.all.flatMap(({ id, title, size, stage }) => {
@@ -235,7 +259,7 @@ export class UploadQueue {
       return stage === 'done' || bucket === undefined ? [] : [{ title, size, bucket }];
     });
     const files = [...listed, ...this.#attached];
-    left.store(files, Date.now());
+    left.store(files, heartbeatMs);
     if (files.length > 0) this.#heartbeat ??= setInterval(() => this.#persist(), HEARTBEAT_EVERY_MS);
     else {
       clearInterval(this.#heartbeat);

@@ -7,6 +7,7 @@ import { EditorView, ViewPlugin } from '@codemirror/view';
 import type { KeyName } from '../../../main/contract/index.ts';
 import { toWritten } from '../../../main/shared/markdown-table.ts';
 import type { Client } from '../../client/client.ts';
+import type { PendingUploads } from '../../context/pending-uploads.svelte.ts';
 import { OWN } from '../../ui/platform/clipboard-source.ts';
 import { putWhenReady, waiting, type Attach } from './attaching.ts';
 import { carryLinks, linksToCarry } from './carry-links.ts';
@@ -29,9 +30,10 @@ interface CarryingParts {
   readonly home: () => KeyName;
   readonly teamId: () => string | undefined;
   readonly attach: Attach;
+  readonly uploads: Pick<PendingUploads, 'track'>;
 }
 
-export function carrying({ client, home, teamId, attach }: CarryingParts): {
+export function carrying({ client, home, teamId, attach, uploads }: CarryingParts): {
   readonly extension: Extension;
   /** Whether the text was copied in another team. */
   readonly isForeign: (data: DataTransfer | null) => boolean;
@@ -50,7 +52,7 @@ export function carrying({ client, home, teamId, attach }: CarryingParts): {
     const isCode = lineSyntaxOf(state, state.doc.lineAt(from)).block === 'code';
     if (isCode || linksToCarry(text, origin, note).length === 0) return false;
     view.dispatch({ changes: { from, to }, selection: { anchor: from }, userEvent: 'input.paste' });
-    const markdown = carryLinks(client, text, origin, note).catch(() => text);
+    const markdown = uploads.track(carryLinks(client, text, origin, note)).catch(() => text);
     void putWhenReady(view, from, { label: t('pasting'), markdown, fit }, attach);
     return true;
   };

@@ -55,6 +55,10 @@ export default {
     choiceAdded: 'Option { $choice } hinzugefügt',
     created: '{ $title } erstellt',
     merged: '{ $title } zusammengeführt',
+    uploading: `{ $others ->
+      [0] Upload von { $title }
+     *[other] Upload von { $title } und { $others } weiteren
+    }`,
     uploaded: `{ $others ->
       [0] { $title } hinzugefügt
      *[other] { $title } und { $others } weitere hinzugefügt

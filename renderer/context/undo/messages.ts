@@ -53,6 +53,10 @@ export const t = translator('undo', {
   choiceAdded: 'Added choice { $choice }',
   created: 'Created { $title }',
   merged: 'Merged { $title }',
+  uploading: `{ $others ->
+    [0] Upload of { $title }
+   *[other] Upload of { $title } and { $others } more
+  }`,
   uploaded: `{ $others ->
     [0] Added { $title }
    *[other] Added { $title } and { $others } more

@@ -71,8 +71,8 @@ class Teams {
   }
 
   async switchTo(id: string, route = ''): Promise<void> {
-    const { unsavedTyping, desktop } = this.#app;
-    if (desktop.isUploading) return notify('info', t('waitForUploads'));
+    const { unsavedTyping, pendingUploads } = this.#app;
+    if (pendingUploads.isAny) return notify('info', t('waitForUploads'));
     unsavedTyping.saveAll();
     for (let waitedMs = 0; unsavedTyping.isAny && waitedMs < SAVE_WAIT_MS; waitedMs += SAVE_POLL_MS)
       await new Promise((resolve) => setTimeout(resolve, SAVE_POLL_MS));

@@ -28,6 +28,8 @@
   const older = $derived(file.stage === 'preview' && file.older?.count !== 0 ? file.older : null);
   const superseded = $derived((file.report?.superseded ?? 0) + (file.older?.superseded ?? 0));
 
+  $effect(() => app.pendingUploads.add(() => (file.isRunning && file.sent < file.bytes ? 'running' : 'none')));
+
   const TITLES = {
     idle: 'checkingFile',
     checking: 'checkingFile',

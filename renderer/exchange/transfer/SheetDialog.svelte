@@ -46,6 +46,7 @@
 
   // An import goes on without the window.
   onDestroy(() => void (sheet.stage === 'importing' || sheet.stop()));
+  $effect(() => app.pendingUploads.add(() => (isBusy && sheet.isUploading ? 'running' : 'none')));
   $effect(() => (isBusy ? app.overlays.hold() : undefined));
   $effect(() => (isBusy || sheet.stage === 'done' ? undefined : app.overlays.allowFileDrop()));
 

@@ -64,6 +64,8 @@ export class SheetImport {
   #sentFolder = '';
 
   stage = $state<SheetStage>('preview');
+  /** True until the member has the file of the latest run. */
+  isUploading = $state(false);
   name = $state('');
   folder = $state('');
   /** The key column. If empty, each row's first cell is its key. */
@@ -256,11 +258,13 @@ export class SheetImport {
     const run = this.#supersede();
     this.#sentFolder = this.folder;
     this.stage = stage;
+    this.isUploading = true;
     this.done = 0;
     this.report = null;
     this.trouble = null;
     try {
       const started = await this.#upload(file, run, stage === 'preview');
+      if (run === this.#run) this.isUploading = false;
       const job = started && (await this.#follow(started, (changed) => run === this.#run && this.#show(changed)));
       if (run !== this.#run || job?.kind !== 'sheet-import') return null;
       this.#show(job);

@@ -211,12 +211,12 @@ describe('desktop integration', { concurrency: false }, () => {
     const desktop = await launch('no-tray');
     const { app, page } = desktop;
     await untilState(page, { tray: false });
-    await ask(page, { type: 'adding', isAdding: true });
+    await ask(page, { type: 'uploads', state: 'running' });
     await app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.close());
     await untilIn(app, ({ BrowserWindow }) =>
       BrowserWindow.getAllWindows().some((one) => one.webContents.getURL() === 'app://ringleaf/quitting'),
     );
-    await ask(page, { type: 'adding', isAdding: false });
+    await ask(page, { type: 'uploads', state: 'none' });
     await desktop.ended();
   });
 

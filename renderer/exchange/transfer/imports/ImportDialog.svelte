@@ -30,6 +30,7 @@
 
   if (!untrack(() => isAsking)) void begin(given);
   onDestroy(() => void draft?.discard());
+  $effect(() => app.pendingUploads.add(() => (draft?.sent && draft.error === null ? 'running' : 'none')));
 
   async function begin(items: readonly Picked[]): Promise<void> {
     if (items.length === 0) return;

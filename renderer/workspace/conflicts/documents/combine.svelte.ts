@@ -157,7 +157,7 @@ class Combine {
     const extension = extensionOf(name.key);
     if (!file.name.toLowerCase().endsWith(extension)) throw new Error(t('wrongType', { extension }));
     const sending = { name, file, contentType: siblingContentType(this.#own), context: draft.opened.context };
-    const { context } = await sendFile(this.#app.client, sending);
+    const { context } = await this.#app.pendingUploads.track(sendFile(this.#app.client, sending));
     this.#keep({ ...draft, ticks: [...this.ticks], opened: { context } });
     await this.refresh();
   });

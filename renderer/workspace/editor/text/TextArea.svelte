@@ -119,7 +119,7 @@
   const attach: Attach = {
     upload: (file) => attachOrQueue({ client: app.client, uploads, notify }, home(), file),
     putLate: (left, markdown) =>
-      void putLate(client, home(), left, markdown).then(
+      void app.pendingUploads.track(putLate(client, home(), left, markdown)).then(
         (isThere) => (isThere ? app.undo.pushFinal('attachment') : notify('info', notLinked())),
         (error: unknown) => notify('error', `${notLinked()} ${displayMessageOf(error)}`),
       ),
@@ -141,7 +141,13 @@
       PassageMarks: Marks,
     }: Awaited<ReturnType<typeof textEditor>>): void => {
       if (gone) return;
-      const carried = carrying({ client: app.client, home, teamId: () => app.status?.team?.teamId, attach });
+      const carried = carrying({
+        client: app.client,
+        home,
+        teamId: () => app.status?.team?.teamId,
+        attach,
+        uploads: app.pendingUploads,
+      });
       page = notePage({
         onFormats: (formats) => (note.formats = formats),
         onFollow: (target) => void followLink(app, target, entry),

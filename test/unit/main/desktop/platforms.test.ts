@@ -58,17 +58,22 @@ test('a shutdown waits for the app to quit, and is not the first event that the 
   assert.deepEqual(calls, ['asleep true', 'asleep false', 'delay', 'quit']);
 });
 
-test('an announced end of the session quits only for unsaved typing, and the end itself stops the member', () => {
-  for (const isUnsaved of [false, true]) {
+test('an announced end of the session quits only for unsaved work, and the end itself stops the member', () => {
+  for (const [isUnsaved, hasUploads, expected] of [
+    [false, false, []],
+    [true, false, ['delay', 'quit']],
+    [false, true, ['delay', 'ask']],
+  ] as const) {
     const window = new EventEmitter();
     const calls: string[] = [];
     watchSessionEnd(window, {
       hasUnsavedTyping: () => isUnsaved,
-      quit: () => calls.push('quit'),
+      hasUploads: () => hasUploads,
+      quit: (asks) => calls.push(asks ? 'ask' : 'quit'),
       stopMemberSync: () => calls.push('stop'),
     });
     window.emit('query-session-end', { preventDefault: () => calls.push('delay') });
-    assert.deepEqual(calls.splice(0), isUnsaved ? ['delay', 'quit'] : []);
+    assert.deepEqual(calls.splice(0), expected);
     window.emit('session-end');
     assert.deepEqual(calls, ['stop']);
   }

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import {
-  afterFiles,
   ANSWER_MAX_MS,
   beginQuit,
+  forTransfers,
   QUIT_DEADLINE_MS,
   quitAction,
   SIGTERM_DEADLINE_MS,
@@ -91,43 +91,44 @@ test('"Wait" extends the deadline', () => {
   assert.match(move.detail, /10 minutes/);
 });
 
-test('file transfers delay quitting and are shown', () => {
-  // Large files can keep the member from responding.
-  for (const waiting of [SAFE, HINTS, null]) {
-    const run = beginQuit(0, true, true);
-    assert.equal(quitAction(run, waiting, 0, true).kind, 'wait');
-    const move = quitAction(run, waiting, ANSWER_MAX_MS, true);
-    assert.ok(move.kind === 'show');
-    assert.match(`${move.words}: ${move.detail}`, /^Files are still transferring: .* in 10 minutes at the latest/);
-    assert.equal(quitAction(run, waiting, WAIT_DEADLINE_MS, true).kind, 'quit');
+test('unfinished transfers hold a quit until they end or the user decides', () => {
+  const lateMs = 2 * WAIT_DEADLINE_MS;
+  for (const [transfers, words] of [
+    ['running', 'Files are still transferring'],
+    ['paused', 'Some uploads aren’t finished'],
+    ['failed', 'Some uploads aren’t finished'],
+  ] as const) {
+    // Large files can keep the member from responding.
+    for (const waiting of [SAFE, HINTS, null]) {
+      assert.equal(quitAction(beginQuit(0, true), waiting, 0, transfers).kind, 'wait');
+      const move = quitAction(forTransfers(beginQuit(0, true), lateMs, transfers), waiting, lateMs, transfers);
+      assert.equal(move.kind === 'show' && move.words, words);
+    }
+    const unattended = forTransfers(beginQuit(0, false), 1, transfers);
+    assert.equal(quitAction(unattended, SAFE, 1, transfers).kind, 'quit', 'an unattended quit must not wait');
   }
-  assert.equal(
-    quitAction(beginQuit(0, false, true), SAFE, 0, true).kind,
-    'quit',
-    'an unattended quit must not wait for transfers',
-  );
 });
 
 test('quitting waits for unsaved typing, and says why', () => {
   const run = beginQuit(0, true);
-  assert.equal(quitAction(run, SAFE, 0, false, true).kind, 'wait');
-  const move = quitAction(run, SAFE, SILENT_MS, false, true);
+  assert.equal(quitAction(run, SAFE, 0, 'none', true).kind, 'wait');
+  const move = quitAction(run, SAFE, SILENT_MS, 'none', true);
   assert.ok(move.kind === 'show');
   assert.match(`${move.words}: ${move.detail}`, /^Your changes aren’t saved yet: .* in 20 seconds at the latest/);
-  assert.equal(quitAction(run, SAFE, QUIT_DEADLINE_MS, false, true).kind, 'quit');
+  assert.equal(quitAction(run, SAFE, QUIT_DEADLINE_MS, 'none', true).kind, 'quit');
   assert.equal(
-    quitAction(beginQuit(0, false), SAFE, SILENT_MS, false, true).kind,
+    quitAction(beginQuit(0, false), SAFE, SILENT_MS, 'none', true).kind,
     'wait',
     'SIGTERM must also wait for unsaved typing',
   );
 });
 
-test('the short deadline applies once file transfers end', () => {
-  const run = afterFiles(beginQuit(0, true, true), 1_000, false);
+test('the time limit starts once file transfers end', () => {
+  const run = forTransfers(forTransfers(beginQuit(0, true), 1_000, 'running'), 2_000, 'none');
+  assert.equal(quitAction(run, GONE, QUIT_DEADLINE_MS).kind, 'show');
   assert.deepEqual(quitAction(run, GONE, 1_000 + QUIT_DEADLINE_MS), { kind: 'quit' });
-  assert.deepEqual(afterFiles(run, 2_000, false), run, 'the deadline must be set only once');
-  const waited = extendDeadline(beginQuit(0, true, true), 500);
-  assert.deepEqual(afterFiles(waited, 1_000, false), waited, 'a deadline that the user extended must be kept');
+  const waited = forTransfers(extendDeadline(beginQuit(0, true), 500), 1_000, 'running');
+  assert.equal(waited.deadlineAt, 1_000 + WAIT_DEADLINE_MS, 'a limit that the user extended must be kept');
 });
 
 test('SIGTERM waits for writes silently, not for absent members', () => {

@@ -30,7 +30,7 @@ test('only known requests from the page are accepted', () => {
     type: 'change',
     change: { keyNames: false },
   });
-  assert.deepEqual(pageRequestOf({ type: 'adding', isAdding: true }), { type: 'adding', isAdding: true });
+  assert.deepEqual(pageRequestOf({ type: 'uploads', state: 'running' }), { type: 'uploads', state: 'running' });
   for (const good of [
     { type: 'language', choice: 'de' },
     { type: 'go-menu', entries: [{ label: 'Team', route: '#/team' }] },

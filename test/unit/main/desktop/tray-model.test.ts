@@ -62,7 +62,7 @@ test("the tray's text follows the member's state", () => {
 });
 
 test('a window hides only in a tray, after asking once', () => {
-  const facts = { hasTray: true, closeToTray: null, quitting: false, isAdding: false };
+  const facts = { hasTray: true, closeToTray: null, quitting: false, hasUploads: false };
   assert.equal(closeAction(facts), 'ask');
   assert.equal(closeAction({ ...facts, closeToTray: true }), 'hide');
   assert.equal(closeAction({ ...facts, closeToTray: false }), 'close');
@@ -71,7 +71,7 @@ test('a window hides only in a tray, after asking once', () => {
 });
 
 test('closing the window during uploads quits gracefully', () => {
-  const facts = { hasTray: false, closeToTray: null, quitting: false, isAdding: true };
+  const facts = { hasTray: false, closeToTray: null, quitting: false, hasUploads: true };
   assert.equal(closeAction(facts), 'quit');
   assert.equal(closeAction({ ...facts, hasTray: true, closeToTray: false }), 'quit');
   assert.equal(closeAction({ ...facts, hasTray: true, closeToTray: true }), 'hide');
@@ -155,8 +155,16 @@ test('the tray follows the system language, including the member’s phrases', (
 test('the tray names unsaved typing, and closing the window waits for it', () => {
   for (const facts of [FINE, { ...FINE, members: 1, alive: 1 }])
     assert.equal(trayStateText({ ...facts, hasUnsavedTyping: true }), 'Your changes aren’t saved yet');
-  const facts = { hasTray: false, closeToTray: null, quitting: false, isAdding: false };
+  const facts = { hasTray: false, closeToTray: null, quitting: false, hasUploads: false };
   assert.equal(closeAction({ ...facts, hasUnsavedTyping: true }), 'quit');
+});
+
+test('the tray names unfinished uploads, whatever the member reports', () => {
+  for (const facts of [FINE, { ...FINE, members: 1, alive: 1 }, { ...FINE, waiting: 2 }]) {
+    const texts = (['running', 'paused', 'failed'] as const).map((uploads) => trayStateText({ ...facts, uploads }));
+    assert.deepEqual(texts, ['Uploading…', 'Upload paused', 'Upload failed']);
+  }
+  assert.equal(trayModel({ ...FINE, uploads: 'failed' }, false).state, 'problem');
 });
 
 test('a reminder keeps its title and time of day', () => {

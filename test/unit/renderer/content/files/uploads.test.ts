@@ -67,6 +67,7 @@ test('an undo cancels waiting uploads and discards the unchanged ones', async ()
   const uploads = new UploadQueue({ client: app.client, app, beginBucket, isWithoutFolders: () => false });
   uploads.add(PLACE, ['done', 'edited', 'slow', 'waiting'].map(fileOf));
   await started.promise;
+  assert.equal(app.undo.last?.label, 'Upload of done and 3 more');
   contexts.set('scans/edited', 'later');
   const undone = app.undo.undoLast();
   answered.resolve();
