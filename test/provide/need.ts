@@ -14,6 +14,7 @@ export const NEEDS = [
   'sqlite',
   'lsof',
   'logind',
+  'session',
   'shells',
   'root',
 ] as const;

@@ -1,14 +1,15 @@
 /** Finds out which needs of the tests this machine meets. */
 import { installPackages } from './apt.ts';
 import { fasterPackages, provideHeadlessChromium } from './chromium.ts';
+import { checkPrivateBus } from './dbus.ts';
 import { provideElectron } from './electron.ts';
 import { findLibreOffice } from './libreoffice.ts';
-import { checkFakeLogind } from './logind.ts';
 import { checkNamespaces } from './namespaces.ts';
 import { checkPrograms, type Need, Unavailable } from './need.ts';
 import { findNginx } from './nginx.ts';
 import { isRoot } from './programs.ts';
 import { checkHistory } from './release.ts';
+import { checkDesktopSession } from './session.ts';
 import { findXvfb } from './xvfb.ts';
 
 export interface Survey {
@@ -56,7 +57,8 @@ async function checkNeeds(needs: Iterable<Need>): Promise<Survey> {
     libreoffice: findLibreOffice,
     sqlite: () => checkPrograms('sqlite3'),
     lsof: () => checkPrograms('lsof'),
-    logind: checkFakeLogind,
+    logind: checkPrivateBus,
+    session: checkDesktopSession,
     shells: checkShells,
     root: checkRoot,
   };

@@ -16,6 +16,7 @@ const SUBJECTS: Readonly<Record<Need, string>> = {
   sqlite: 'Tests that run sqlite3',
   lsof: 'Tests that run lsof',
   logind: 'Tests of a shutdown on Linux',
+  session: 'Tests in a desktop session',
   shells: 'Tests of shell completions',
   root: 'Tests of containers',
 };

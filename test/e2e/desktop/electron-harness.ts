@@ -35,6 +35,8 @@ export interface DesktopUnderTest {
   readonly app: ElectronApplication;
   readonly page: Page;
   readonly dataDir: string;
+  /** The value of `DISPLAY`. */
+  readonly display: string;
   /** The app's currently running processes. */
   readonly processes: () => readonly ProcessInfo[];
   /** Quits the app normally and asserts that no process is left. */
@@ -77,6 +79,7 @@ export async function launchDesktop(options: DesktopOptions = {}): Promise<Deskt
       app,
       page,
       dataDir,
+      display: xvfb.display,
       processes: () => processesMarked(mark),
       stop: async () => {
         await app.close();
