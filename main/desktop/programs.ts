@@ -1,5 +1,6 @@
 /** Hands files to the system's programs. */
-import { extname, join, relative, sep } from 'node:path';
+import { spawn } from 'node:child_process';
+import { dirname, extname, join, relative, sep } from 'node:path';
 import { EDITING_DIR } from '../shared/editing.ts';
 
 /** Any other file could be executable, so it is only revealed in its folder. */
@@ -14,13 +15,33 @@ const OPENED = new Set(
 );
 
 export interface Programs {
-  /** Starts the program. @returns the error message, or an empty string. */
+  /** Starts the program. @returns the error message, or an empty string, possibly only once the program has exited. */
   readonly open: (path: string) => Promise<string>;
   readonly showInFolder: (path: string) => void;
 }
 
 export async function openWithProgram(path: string, { open, showInFolder }: Programs): Promise<void> {
   if (!OPENED.has(extname(path).toLowerCase()) || (await open(path)) !== '') showInFolder(path);
+}
+
+/**
+ * Opens a file or folder on Linux. `xdg-open` can run as long as the program does, and `shell.openPath` would block the
+ * main process meanwhile.
+ */
+export function xdgOpen(path: string): Promise<string> {
+  const { ORIGINAL_XDG_CURRENT_DESKTOP: desktop, ...env } = process.env;
+  const child = spawn('xdg-open', [path], {
+    cwd: dirname(path),
+    // Electron may have changed the desktop's name. `MM_NOTTTY` tells mailcap that there is no terminal.
+    env: { ...env, ...(desktop !== undefined && { XDG_CURRENT_DESKTOP: desktop }), MM_NOTTTY: '1' },
+    detached: true,
+    stdio: 'ignore',
+  });
+  child.unref();
+  return new Promise((resolve) => {
+    child.once('error', ({ message }) => resolve(message));
+    child.once('exit', (code) => resolve(code === null || code === 0 ? '' : `xdg-open: ${code}`));
+  });
 }
 
 /** Whether a path from the page names a working copy. A colon would name a hidden stream of the file on Windows. */

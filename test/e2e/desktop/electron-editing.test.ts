@@ -11,7 +11,7 @@ import { removeDir, startTeam, temporaryDir } from '../../cluster/harness/member
 import { answered, writeToAll } from '../../cluster/harness/team-steps.ts';
 import { SLOW, TIMEOUT } from '../../patience.ts';
 import { assertUsable, goTo } from '../harness/browser.ts';
-import { withDesktop } from './electron-harness.ts';
+import { catchOpenedFiles, untilShown, withDesktop } from './electron-harness.ts';
 import { soon } from '../harness/polling.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
@@ -34,18 +34,14 @@ test('Open hands a working copy to its program, and each save becomes a version'
     soon(async () => assert.ok((await answered(() => ben.ask('GET', key))).bytes.equals(readFileSync(path))));
 
   const env = { RINGLEAF_PERSON: 'Ada', RINGLEAF_MACHINE: 'desktop', RINGLEAF_NO_DHT: '1', RINGLEAF_JOIN: invite };
-  await withDesktop({ env }, async ({ app, page }) => {
-    const handed = await app.evaluateHandle(({ shell }) => {
-      const calls: [string, string][] = [];
-      shell.openPath = (path) => Promise.resolve(calls.push(['open', path])).then(() => '');
-      shell.showItemInFolder = (path) => void calls.push(['show', path]);
-      return calls;
-    });
+  await withDesktop({ env }, async (desktop) => {
+    const { page } = desktop;
+    const handed = await catchOpenedFiles(desktop);
     const handedBy = async (button: string): Promise<readonly [string, string]> => {
-      const before = (await handed.jsonValue()).length;
+      const before = handed().length;
       await page.getByTestId(button).last().click();
-      await soon(async () => assert.equal((await handed.jsonValue()).length, before + 1));
-      return (await handed.jsonValue())[before] ?? assert.fail();
+      await untilShown(() => handed().length === before + 1);
+      return handed()[before] ?? assert.fail();
     };
     await page.getByTestId('team-switcher').waitFor();
     await soon(async () => assert.equal((await ben.ask('GET', '/v1/status')).json().closing.verdict, 'safe'));

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -129,6 +129,22 @@ export async function chooseMenuItem(app: ElectronApplication, label: string): P
     const [window] = BrowserWindow.getAllWindows();
     items.find((item) => item.label === wanted)!.click({}, window, window?.webContents);
   }, label);
+}
+
+/** Starts no programs. The result lists the files that the app has opened or shown in their folder. */
+export async function catchOpenedFiles({ app, dataDir }: DesktopUnderTest): Promise<() => [string, string][]> {
+  const bin = mkdtempSync(join(dataDir, 'bin-'));
+  const log = join(bin, 'xdg-open.log');
+  writeFileSync(log, '');
+  writeFileSync(join(bin, 'xdg-open'), '#!/bin/sh\necho "open $1" >> "$0.log"\n', { mode: 0o755 });
+  await app.evaluate(
+    ({ shell }, files) => {
+      process.env['PATH'] = `${files.bin}:${process.env['PATH']}`;
+      shell.showItemInFolder = (path) => process.getBuiltinModule('fs').appendFileSync(files.log, `show ${path}\n`);
+    },
+    { bin, log },
+  );
+  return () => [...readFileSync(log, 'utf8').matchAll(/^(\w+) (.+)\n/gm)].map(([, action, path]) => [action!, path!]);
 }
 
 interface Shown {

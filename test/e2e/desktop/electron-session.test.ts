@@ -88,6 +88,7 @@ test('Open starts the default program, whose saves reach the team', TIMEOUT, asy
   try {
     await keys.write('Height\n');
     await untilText('Maße & Co.csv', /^Width\nHeight\n$/);
+    // The window still responds while the editor runs.
     await page.getByTestId('edit-status').getByText('Saved to Ringleaf.').waitFor();
     await keys.write('Depth\n');
     await untilText('Maße & Co.csv', /^Width\nHeight\nDepth\n$/);

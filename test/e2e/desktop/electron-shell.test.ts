@@ -11,7 +11,7 @@ import { after, before, describe, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ElectronApplication, Page } from 'playwright-core';
 import { PATIENCE_MS, SLOW } from '../../patience.ts';
-import { type DesktopUnderTest, launchDesktop, untilShown, withDesktop } from './electron-harness.ts';
+import { catchOpenedFiles, type DesktopUnderTest, launchDesktop, untilShown, withDesktop } from './electron-harness.ts';
 import { type FixtureApp, makeFixtureApp } from '../fixture/app.ts';
 import { removeDir, temporaryDir } from '../../cluster/harness/member-harness.ts';
 import { provideElectron, provideNamespaces, provideXvfb } from '../../provide/index.ts';
@@ -331,16 +331,10 @@ describe('the desktop shell in a real Electron', { concurrency: false }, () => {
  * Opens a file as the window does.
  * @returns the path that would be passed to the default application.
  */
-async function openCopy({ app, page }: DesktopUnderTest): Promise<string> {
+async function openCopy(desktop: DesktopUnderTest): Promise<string> {
+  const { page } = desktop;
   await callMember(page, 'status');
-  const opened = await app.evaluateHandle(({ shell }) => {
-    const paths: string[] = [];
-    shell.openPath = async (path) => {
-      paths.push(path);
-      return '';
-    };
-    return paths;
-  });
+  const opened = await catchOpenedFiles(desktop);
   await page.evaluate(() => {
     const link = Object.assign(document.createElement('a'), {
       href: URL.createObjectURL(new Blob(['Plan'])),
@@ -352,8 +346,10 @@ async function openCopy({ app, page }: DesktopUnderTest): Promise<string> {
     );
     window.postMessage({ type: 'ringleaf-desktop-ask', request: { type: 'open-file', url: link.href } }, '/');
   });
-  await soon(async () => assert.equal((await opened.jsonValue()).length, 1));
-  return (await opened.jsonValue())[0]!;
+  await untilShown(() => opened().length === 1);
+  const [action, path] = opened()[0]!;
+  assert.equal(action, 'open');
+  return path;
 }
 
 /**
