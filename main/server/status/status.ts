@@ -185,11 +185,15 @@ function closingFrom(source: StatusSource): Pick<Status, 'closing' | 'safety'> {
   // `closing` counts one copy as enough if the ring has no place for another, but must not call it safe in words.
   const { words, detail, phrases } = safety;
   const isMisleading = closing.isSafe && safety.verdict === 'one-copy';
-  const isReceiving = engine !== undefined && source.session.files.uploads.isReceiving;
   return {
     closing: isMisleading ? { ...closing, words, detail, ...(phrases && { phrases }) } : closing,
-    safety: withHeldSaves(isReceiving ? whileReceiving(safety) : safety, source.unstoredFiles().held),
+    safety: withFiles(safety, source),
   };
+}
+
+function withFiles(safety: Status['safety'], source: StatusSource): Status['safety'] {
+  const isReceiving = source.engine() !== undefined && source.session.files.uploads.isReceiving;
+  return withHeldSaves(isReceiving ? whileReceiving(safety) : safety, source.unstoredFiles().held);
 }
 
 function placementFacts(

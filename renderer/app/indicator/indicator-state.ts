@@ -28,10 +28,16 @@ export function safetyOf(app: App): Safety {
   if (own === undefined) return { verdict: 'lost', text: app.isPhone ? t('notConnected') : common('stopped') };
   if (app.isPhone && app.status?.membership?.status === 'removed')
     return { verdict: 'lost', text: t('computerRemoved') };
-  const { state } = app.pendingUploads;
-  // Closing would lose an upload, so it replaces every verdict but those that explain why nothing can be saved.
-  if (state !== 'none' && (app.isPhone || (own.verdict !== 'read-only' && own.verdict !== 'unstored')))
-    return { verdict: `upload-${state}`, text: t('uploads', { state }), hint: t('uploadsHint', { state }) };
+  return uploadSafety(app, own) ?? savedSafety(app, own);
+}
+
+/** Closing would lose an upload, so it replaces every verdict but those that explain why nothing can be saved. */
+function uploadSafety({ pendingUploads: { state }, isPhone }: App, { verdict }: MemberSafety): Safety | undefined {
+  if (state === 'none' || (!isPhone && (verdict === 'read-only' || verdict === 'unstored'))) return undefined;
+  return { verdict: `upload-${state}`, text: t('uploads', { state }), hint: t('uploadsHint', { state }) };
+}
+
+function savedSafety(app: App, own: MemberSafety): Safety {
   const unsaved = { verdict: 'unsaved', text: common('unsavedTyping'), hint: common('unsavedTypingHint') } as const;
   // The member's verdict is about the computer, not the phone.
   if (app.isPhone) return app.unsavedTyping.isAny ? unsaved : { verdict: 'connected', text: t('connected') };
