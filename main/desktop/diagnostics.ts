@@ -1,5 +1,4 @@
-import * as v from 'valibot';
-import { parseJsonOrNull } from '../base/formats/parse.ts';
+import { redactedLine } from '../base/engine/log-redaction.ts';
 import { isRecord } from '../shared/objects.ts';
 /* eslint-disable ringleaf/no-bare-text -- the bundle is for developers */
 /**
@@ -110,65 +109,6 @@ function redactedDoctor(doctor: unknown): unknown {
             refusals: each(network['refusals'], ['member', 'reason', 'agoMs']),
           },
   };
-}
-
-const FACTS_SHOWN: readonly string[] = [
-  'level',
-  'time',
-  'pid',
-  'peer',
-  'member',
-  'by',
-  'joiner',
-  'code',
-  'exitCode',
-  'scope',
-];
-/** Fixed log messages are short. A longer message probably includes other data. */
-const MESSAGE_CHARS_MAX = 160;
-
-/**
- * Keeps a log line's message and allowlisted fields. Errors keep their type, code and stack, but lose their message.
- */
-export function redactedLine(line: string): unknown {
-  const parsed = parseJsonOrNull(v.custom<Readonly<Record<string, unknown>>>(isRecord), line);
-  if (parsed === null)
-    return /^\s+at [\w.<>$ [\]]+ \(?(?:node:|file:)/.test(line)
-      ? placeOf(line)
-      : `[left out: ${line.length} characters]`;
-  const facts = Object.fromEntries(
-    FACTS_SHOWN.filter((name) => isPlain(parsed[name])).map((name) => [name, parsed[name]]),
-  );
-  const msg = typeof parsed['msg'] === 'string' ? withoutSecrets(parsed['msg'].slice(0, MESSAGE_CHARS_MAX)) : '';
-  return { ...facts, msg, ...(isRecord(parsed['err']) && { err: redactedError(parsed['err']) }) };
-}
-
-function redactedError(error: Readonly<Record<string, unknown>>): unknown {
-  const stack =
-    typeof error['stack'] === 'string' ? error['stack'].split('\n').filter((line) => /^\s+at /.test(line)) : [];
-  // The log of an encrypted device is already redacted.
-  const frames = v.is(v.array(v.string()), error['at']) && error['stack'] === undefined ? error['at'] : stack;
-  return { ...picked(error, ['type', 'code']), at: frames.slice(0, 20).map(placeOf) };
-}
-
-/** Strips the directory from a stack frame. */
-function placeOf(line: string): string {
-  return line.trim().replace(/(?:file:\/\/)?\/[^\s()]*\/([^/\s()]+)/g, '$1');
-}
-
-/** A second line of defence, in case a message contains a link, token or path. */
-function withoutSecrets(text: string): string {
-  return text
-    .replace(/ringleaf:\S*/gi, '[left out]')
-    .replace(/[A-Za-z0-9_~-]{24,}/g, (word) =>
-      /^(?:12D3|16Uiu)/.test(word) && word.length <= 56 ? word : '[left out]',
-    )
-    .replace(/"[^"]*"/g, '"[left out]"')
-    .replace(/(?:\/[^\s/]+){2,}/g, '[path]');
-}
-
-function isPlain(value: unknown): boolean {
-  return typeof value === 'number' || (typeof value === 'string' && /^[\w.:+-]{1,64}$/.test(value));
 }
 
 function picked(from: Readonly<Record<string, unknown>>, names: readonly string[]): Record<string, unknown> {

@@ -15,7 +15,7 @@ import {
 import { dirname, join } from 'node:path';
 import { isMissing } from '../base/disk/local-file.ts';
 import { renameWithRetrySync } from '../base/disk/rename.ts';
-import { redactedLine } from './diagnostics.ts';
+import { redactedLine } from '../base/engine/log-redaction.ts';
 
 export const LOG_FILE_BYTES_MAX = 1024 * 1024;
 export const LOG_FILES_KEPT = 3;

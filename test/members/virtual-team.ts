@@ -276,6 +276,8 @@ export class Device {
   readonly dataDir: string;
   /** What a window would have received, in all runs. */
   readonly events: ApiEvent[] = [];
+  /** Receives each line of the member's log. */
+  onLog: Log | undefined;
   /** The messages that were logged as errors. */
   readonly errors: string[] = [];
   readonly #team: VirtualTeam;
@@ -334,7 +336,10 @@ export class Device {
     const parts = this.#parts;
     const openStore: Parts['openStore'] = async (dir, key) => (this.#store = await parts.openStore(dir, key));
     const options = { ...parseStartOptions([...argv, ...args], {}), listen: [] };
-    const log: Log = (level, message) => void (level === 'error' && !this.#isCrashing && this.errors.push(message));
+    const log: Log = (level, message, facts) => {
+      if (level === 'error' && !this.#isCrashing) this.errors.push(message);
+      this.onLog?.(level, message, facts);
+    };
     const keys = { passphrase: () => assert.fail('the key has no passphrase'), keychain: KEYCHAIN };
     const teamsFor = (): Partial<Teams> => ({
       copies: () => (this.#copies ??= this.#startCopies()),

@@ -68,6 +68,11 @@ export class DataFiles {
     return new DataFiles(dir, secret && (await DataKey.from(secret)));
   }
 
+  /** False while the folder is locked. */
+  get hasKey(): boolean {
+    return this.#state?.key !== undefined;
+  }
+
   /** `undefined` if the folder is plain. @throws while the folder is locked. */
   get key(): DataKey | undefined {
     return this.#unlocked().key;

@@ -29,6 +29,7 @@ import {
 } from '../../base/device/data-dir.ts';
 import { socketPath } from '../../base/device/data-dir-name.ts';
 import type { Parts } from '../../base/engine/engine.ts';
+import { redactedWhile } from '../../base/engine/log-redaction.ts';
 import { DataFiles } from '../../base/runtime/data-files.ts';
 import { type Log, Scope } from '../../base/runtime/scope.ts';
 import type { KeySources } from '../../base/device/key-secrets.ts';
@@ -136,7 +137,7 @@ export async function startMember(
 /** Like `startMember`, but opens no endpoint for clients. `backend.scope` stops the member. */
 export function openMember(
   options: StartOptions,
-  log: Log,
+  plainLog: Log,
   asking: KeySources,
   parts: Parts,
   teams?: WindowTeams,
@@ -144,7 +145,9 @@ export function openMember(
   const { dataDir } = options;
   const handlers = new Set<(event: ApiEvent) => void>();
   const emit = (event: ApiEvent): void => handlers.forEach((handler) => handler(event));
-  return new Scope({ clock: parts.clock, log, emit, files: DataFiles.locked(dataDir) }).start(async (scope) => {
+  const files = DataFiles.locked(dataDir);
+  const log = redactedWhile(() => files.hasKey, plainLog);
+  return new Scope({ clock: parts.clock, log, emit, files }).start(async (scope) => {
     await makeDataDir(dataDir).catch(async (error: unknown) => {
       throw new StartError(5, `The data folder ${dataDir} cannot be used: ${await explainFolderError(dataDir, error)}`);
     });

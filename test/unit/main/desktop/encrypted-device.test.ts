@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import { runInNewContext } from 'node:vm';
-import { redactedLine } from '../../../../main/desktop/diagnostics.ts';
+import { redactedLine } from '../../../../main/base/engine/log-redaction.ts';
 import { errorFacts, ShellLog } from '../../../../main/desktop/log-file.ts';
 import { StorageEraser } from '../../../../main/desktop/storage-eraser.ts';
 import { COMPLETE_ITEM } from '../../../../main/shared/storage-complete.ts';

@@ -3,7 +3,8 @@ import { mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { diagnosticsText, redactedLine, redactedOptions } from '../../../../main/desktop/diagnostics.ts';
+import { redactedLine } from '../../../../main/base/engine/log-redaction.ts';
+import { diagnosticsText, redactedOptions } from '../../../../main/desktop/diagnostics.ts';
 import { LOG_FILES_KEPT, lineSplitter, LogFile } from '../../../../main/desktop/log-file.ts';
 
 function inFolder(check: (folder: string) => void): void {
