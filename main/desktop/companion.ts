@@ -13,7 +13,7 @@ import { openElsewhereText, pausedText } from './mirror-notifications.ts';
 import { MissedNotifications, type RenderText, type Subject } from './missed-notifications.ts';
 import { reminderId } from './notification-subjects.ts';
 import { TeamWatches, type TeamWatchesParts } from './team-watches.ts';
-import { type DesktopSettings, SettingsFile } from './settings.ts';
+import { namesChange, showsNames, type DesktopSettings, SettingsFile } from './settings.ts';
 import { errorFacts, type ShellLog } from './log-file.ts';
 import { TrayIcon, hasTrayHost } from './tray.ts';
 import { type TrayChoice, trayModelOfTeams, withMissed } from './tray-model.ts';
@@ -54,6 +54,7 @@ export class Companion {
   readonly #shownNotifications: Notification[] = [];
   #tray: TrayIcon | null = null;
   #lastMessage = '';
+  #publishedNames: boolean | undefined;
   #lastFolder: string | undefined;
   #hasUnsavedTyping = false;
   #uploads: UploadState = 'none';
@@ -75,30 +76,31 @@ export class Companion {
         onFacts: () => {
           const { isAnyEncrypted } = this.watches;
           if (isAnyEncrypted !== undefined) parts.log.setRedacted(isAnyEncrypted);
+          if (this.#publishedNames !== this.#showsNames) this.#publishState();
           this.#drawTray();
         },
         onConflicts: (keys, folders) =>
-          this.#notify(team, { kind: 'conflicts', count: keys.length, ids: keys.map(keyId) }, (showsNames) =>
-            notificationText(keys, showsNames, folders),
+          this.#notify(team, { kind: 'conflicts', count: keys.length, ids: keys.map(keyId) }, (hasNames) =>
+            notificationText(keys, hasNames, folders),
           ),
         onUnstored: (name, folders) =>
-          this.#notify(team, { kind: 'unstored', id: keyId(name) }, (showsNames) =>
-            unstoredText(name, showsNames, folders),
+          this.#notify(team, { kind: 'unstored', id: keyId(name) }, (hasNames) =>
+            unstoredText(name, hasNames, folders),
           ),
         onMirrorPaused: (bucket, folders) =>
-          this.#notify(team, { kind: 'mirrors', id: bucket }, (showsNames) => pausedText(bucket, showsNames, folders)),
+          this.#notify(team, { kind: 'mirrors', id: bucket }, (hasNames) => pausedText(bucket, hasNames, folders)),
         onOpenElsewhere: (file, names) =>
-          this.#notify(team, { kind: 'openElsewhere', id: keyId(file) }, (showsNames) =>
-            openElsewhereText(file, names, showsNames),
+          this.#notify(team, { kind: 'openElsewhere', id: keyId(file) }, (hasNames) =>
+            openElsewhereText(file, names, hasNames),
           ),
         canNotify: () => this.#settings.now.notifications && (Notification.isSupported() || this.hasTray),
         onComments: ({ count, items }) =>
-          this.#notify(team, { kind: 'comments', count, ids: items.map(({ id }) => id) }, (showsNames) =>
-            commentsText({ count, items }, showsNames),
+          this.#notify(team, { kind: 'comments', count, ids: items.map(({ id }) => id) }, (hasNames) =>
+            commentsText({ count, items }, hasNames),
           ),
         onReminders: ({ count, items }) =>
-          this.#notify(team, { kind: 'reminders', count, ids: items.map(reminderId) }, (showsNames) =>
-            reminderText({ count, items }, showsNames),
+          this.#notify(team, { kind: 'reminders', count, ids: items.map(reminderId) }, (hasNames) =>
+            reminderText({ count, items }, hasNames),
           ),
         onSubjects: (kind, readIds) => void this.#missed.prune(team, kind, readIds),
       }),
@@ -209,14 +211,18 @@ export class Companion {
     return this.#settings.now.spelling;
   }
 
+  get #showsNames(): boolean {
+    return showsNames(this.#settings.now, this.watches.isAnyEncrypted);
+  }
+
   state(): DesktopState {
-    const { notifications, keyNames, spelling, closeToTray } = this.#settings.now;
+    const { notifications, spelling, closeToTray } = this.#settings.now;
     return {
       tray: this.hasTray,
       closeToTray: closeToTray ?? true,
       startAtLogin: startsAtLogin(this.#parts.launch.dataDirArgs),
       notifications,
-      keyNames,
+      keyNames: this.#showsNames,
       spelling,
       keychain: this.#parts.keychain.status,
       said: this.#lastMessage,
@@ -295,7 +301,8 @@ export class Companion {
   #change({ startAtLogin, ...settings }: Partial<DesktopSettings & { readonly startAtLogin: boolean }>): void {
     try {
       if (startAtLogin !== undefined) setStartsAtLogin(startAtLogin, this.#parts.launch.dataDirArgs);
-      if (Object.keys(settings).length > 0) this.#settings.change(settings);
+      const names = settings.keyNames !== undefined && namesChange(settings.keyNames, this.watches.isAnyEncrypted);
+      if (Object.keys(settings).length > 0) this.#settings.change({ ...settings, ...names });
       if (settings.notifications === true) this.watches.checkInbox();
       this.#publishState('');
     } catch (error) {
@@ -311,6 +318,7 @@ export class Companion {
 
   #publishState(said = this.#lastMessage): void {
     this.#lastMessage = said;
+    this.#publishedNames = this.#showsNames;
     this.#parts.onState(this.state());
   }
 
@@ -321,9 +329,9 @@ export class Companion {
         id,
         facts: { ...facts, ...(id === this.team && page) },
       }));
-      const { notifications, keyNames } = this.#settings.now;
+      const { notifications } = this.#settings.now;
       const missed = this.#missed
-        .lines(keyNames)
+        .lines(this.#showsNames)
         .map((line) => ({ ...line, label: this.watches.titled(line.team, line.label) }));
       this.#tray?.show(withMissed(trayModelOfTeams(teams, !notifications), missed));
     } catch (error) {
@@ -354,7 +362,7 @@ export class Companion {
   }
 
   #notify(team: string, subject: Subject, render: RenderText): void {
-    const { notifications, keyNames } = this.#settings.now;
+    const { notifications } = this.#settings.now;
     const keep = (): void => this.#missed.add(team, subject, render);
     if (!notifications) {
       // The user paused notifications while the member was answering, and the member does not report these again.
@@ -363,7 +371,7 @@ export class Companion {
     }
     // Without support, `show` does nothing and emits no event.
     if (!Notification.isSupported()) return keep();
-    const { title, body, route } = render(keyNames);
+    const { title, body, route } = render(this.#showsNames);
     // Linux desktops read the body as markup.
     const text = process.platform === 'linux' ? body.replaceAll('&', '&amp;').replaceAll('<', '&lt;') : body;
     const notification = new Notification({ title: this.watches.titled(team, title), body: text });

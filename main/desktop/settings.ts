@@ -10,6 +10,8 @@ export interface DesktopSettings {
   readonly notifications: boolean;
   /** Whether notifications show key names. Other people may see the screen. */
   readonly keyNames: boolean;
+  /** The user has turned `keyNames` on although a team is encrypted. The system stores notifications unencrypted. */
+  readonly keyNamesIfEncrypted: boolean;
   /** Whether closing the window keeps Ringleaf in the tray. `null` until the user has been asked. */
   readonly closeToTray: boolean | null;
   /** Spell checking is opt-in except on macOS, because on other systems Chromium downloads a dictionary. */
@@ -23,6 +25,7 @@ export interface DesktopSettings {
 export const SETTINGS_DEFAULT: DesktopSettings = {
   notifications: true,
   keyNames: true,
+  keyNamesIfEncrypted: false,
   closeToTray: null,
   spelling: process.platform === 'darwin',
   language: 'system',
@@ -32,6 +35,7 @@ export const SETTINGS_DEFAULT: DesktopSettings = {
 const settingsSchema = v.object({
   notifications: v.fallback(v.boolean(), SETTINGS_DEFAULT.notifications),
   keyNames: v.fallback(v.boolean(), SETTINGS_DEFAULT.keyNames),
+  keyNamesIfEncrypted: v.fallback(v.boolean(), SETTINGS_DEFAULT.keyNamesIfEncrypted),
   closeToTray: v.fallback(v.nullable(v.boolean()), SETTINGS_DEFAULT.closeToTray),
   spelling: v.fallback(v.boolean(), SETTINGS_DEFAULT.spelling),
   language: v.fallback(v.custom<LanguageChoice>(isLanguageChoice), SETTINGS_DEFAULT.language),
@@ -41,6 +45,19 @@ const settingsSchema = v.object({
 /** An invalid file or field falls back to the defaults. */
 export function settingsOf(text: string): DesktopSettings {
   return parseJsonOrNull(settingsSchema, text) ?? SETTINGS_DEFAULT;
+}
+
+/** @param isEncrypted Whether any team is encrypted, or `undefined` if that is unknown. */
+export function showsNames(settings: DesktopSettings, isEncrypted: boolean | undefined): boolean {
+  return settings.keyNames && (isEncrypted === false || settings.keyNamesIfEncrypted);
+}
+
+/** The settings after the user has turned names in notifications on or off. */
+export function namesChange(
+  isOn: boolean,
+  isEncrypted: boolean | undefined,
+): Pick<DesktopSettings, 'keyNames' | 'keyNamesIfEncrypted'> {
+  return { keyNames: isOn, keyNamesIfEncrypted: isOn && isEncrypted !== false };
 }
 
 export class SettingsFile {

@@ -6,7 +6,13 @@ import { mock, test } from 'node:test';
 import { cliArgsOf } from '../../../../main/desktop/cli-mode.ts';
 import { MemberLink } from '../../../../main/desktop/member-link.ts';
 import { pageRequestOf } from '../../../../main/desktop/page-request.ts';
-import { SETTINGS_DEFAULT, SettingsFile, settingsOf } from '../../../../main/desktop/settings.ts';
+import {
+  namesChange,
+  SETTINGS_DEFAULT,
+  SettingsFile,
+  settingsOf,
+  showsNames,
+} from '../../../../main/desktop/settings.ts';
 import { packageFolderOf } from '../../../../main/scripts/licences.ts';
 
 test('settings persist, and invalid ones fall back to defaults', () => {
@@ -22,6 +28,18 @@ test('settings persist, and invalid ones fall back to defaults', () => {
   } finally {
     rmSync(folder, { recursive: true });
   }
+});
+
+test('an encrypted device shows names in notifications only after its user has turned them on there', () => {
+  const settings = settingsOf('{"keyNames":true}');
+  assert.deepEqual(
+    [false, true, undefined].map((isEncrypted) => showsNames(settings, isEncrypted)),
+    [true, false, false],
+  );
+  assert.equal(showsNames({ ...settings, ...namesChange(true, false) }, true), false);
+  assert.equal(showsNames({ ...settings, ...namesChange(true, true) }, true), true);
+  for (const isEncrypted of [false, true])
+    assert.equal(showsNames({ ...settings, ...namesChange(false, true) }, isEncrypted), false);
 });
 
 test('only known requests from the page are accepted', () => {
