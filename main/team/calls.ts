@@ -289,7 +289,13 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
       errors: ['NOT_FOUND', 'ALREADY_IN_TEAM'],
       body: withoutPhrase,
     },
-    handle: (host, { id, person, confirms }) => host.pairingGuest().ask(id, person, confirms),
+    handle(host, { id, person, confirms }) {
+      if (confirms !== undefined) return host.pairingGuest().ask(id, person, confirms);
+      throw new ApiError(
+        'BAD_REQUEST',
+        'confirms: pass true to join once the six words are confirmed here too, or false to trust whoever answers.',
+      );
+    },
   },
   confirmWords: {
     needs: 'reader',

@@ -37,11 +37,11 @@ export const TEAM_GROUPS: readonly CommandGroup[] = [
       defineCommand('near', {
         words: '[TEAM]',
         does: 'List or join nearby teams',
-        options: ['person'],
+        options: ['person', 'yes'],
         more: `Run "ringleaf admit" on one of the team's devices first. Both screens show six words. If they match,
 confirm on both devices.`,
         examples: ['ringleaf near Workshop'],
-        forms: [{ options: ['person'], applies: 'with TEAM', when: ({ words }) => words.length > 0 }],
+        forms: [{ options: ['person', 'yes'], applies: 'with TEAM', when: ({ words }) => words.length > 0 }],
         load: async () => (await import('../team/neighbour-commands.ts')).near,
       }),
       defineCommand('admit', {

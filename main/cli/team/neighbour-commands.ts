@@ -89,12 +89,13 @@ async function ask(call: Invocation, { neighbours }: NeighboursInfo, wanted: str
       1,
       `${others.length + 1} nearby devices match ${wanted}. Use an id instead, and check that the words match`,
     );
-  const confirms = standardInput().isTTY && process.stderr.isTTY && !call.json;
-  const { asked } = await call.api.askNeighbour({
-    id: neighbour.id,
-    ...personGiven(call),
-    ...(confirms && { confirms }),
-  });
+  const confirms = !call.has('yes');
+  if (confirms && !(standardInput().isTTY && process.stderr.isTTY))
+    throw new CliError(
+      1,
+      'any nearby device can use this name. Run the command in a terminal to compare the six words, or add --yes to join without confirming them',
+    );
+  const { asked } = await call.api.askNeighbour({ id: neighbour.id, ...personGiven(call), confirms });
   const words = `\n\n  ${asked?.words.join(' ') ?? ''}\n`;
   const stopAsking = (): Promise<unknown> => call.api.stopAsking({}).catch(() => undefined);
   process.once('SIGINT', () => void stopAsking().finally(() => process.exit(4)));

@@ -45,7 +45,8 @@ export interface TeamCalls {
   neighbours: (params: Record<string, never>) => NeighboursInfo;
   /**
    * Requests pairing with a nearby member, and joins once its user accepts, but not within 5 s. Returns when the
-   * verification words are ready. With `confirms`, this device also waits for `confirmWords`.
+   * verification words are ready. `confirms` must be given. If it is true, this device also waits for `confirmWords`,
+   * which rules out an impostor.
    */
   askNeighbour: (params: {
     readonly id: string;

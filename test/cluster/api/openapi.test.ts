@@ -89,6 +89,7 @@ test('responses fit the document: without a team', TIMEOUT, async () => {
   await send('GET /v1/doctor');
   await send('GET /v1/members', { status: 503 });
   await send('GET /v1/neighbours');
+  await send('POST /v1/neighbours/nobody/ask', { body: {}, status: 400 });
   await send('POST /v1/neighbours/nobody/ask', { body: { confirms: true }, status: 404 });
   await send('POST /v1/neighbours/asked/confirm');
   await send('DELETE /v1/neighbours/asked');

@@ -71,7 +71,7 @@ async function inviteAt(member: SeatedMember, host: string): Promise<string> {
 
 async function joinByWords(guest: SeatedMember, host: SeatedMember): Promise<void> {
   await untilNearby(guest, host);
-  const asked = await guest.ask('POST', `/v1/neighbours/${host.memberId}/ask`);
+  const asked = await guest.ask('POST', `/v1/neighbours/${host.memberId}/ask`, { body: '{"confirms":false}' });
   assert.equal(asked.status, 200, asked.text);
   await soon(async () =>
     assert.deepEqual((await host.ask('GET', '/v1/door')).json().asking?.words, asked.json().asked.words),

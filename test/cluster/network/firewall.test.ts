@@ -46,7 +46,9 @@ describe('behind a firewall', { concurrency: true }, () => {
 
   test('joining by six words names the firewall', TIMEOUT, async () => {
     await untilNearby(guest, inviter);
-    const { code, message } = (await guest.ask('POST', `/v1/neighbours/${inviter.memberId}/ask`)).json();
+    const { code, message } = (
+      await guest.ask('POST', `/v1/neighbours/${inviter.memberId}/ask`, { body: '{"confirms":false}' })
+    ).json();
     assert.equal(code, 'INVITER_UNREACHABLE');
     assert.match(message, /firewall is blocking/);
   });

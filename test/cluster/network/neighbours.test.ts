@@ -58,7 +58,7 @@ async function found(id: string): Promise<readonly NeighbourInfo[]> {
 }
 
 async function askFor(id: string): Promise<readonly string[]> {
-  const asked = await ben.ask('POST', `/v1/neighbours/${id}/ask`);
+  const asked = await ben.ask('POST', `/v1/neighbours/${id}/ask`, { body: '{"confirms":false}' });
   assert.equal(asked.status, 200, asked.text);
   const { state, words } = (asked.json() as NeighboursInfo).asked ?? assert.fail('expected a pairing request');
   assert.deepEqual([state, words.length], ['comparing', 6]);

@@ -84,7 +84,9 @@ test('a further team joins a neighbour by six words', TIMEOUT, async (t) => {
   const further: Asked = { ask: (method, path, options) => ask(join(dataDir, 'ringleaf.sock'), method, path, options) };
   await host.ask('PUT', '/v1/door', { body: '{}' });
   await soon(async () => assert.equal((await further.ask('GET', '/v1/neighbours')).json().neighbours.length, 1));
-  const { words } = (await further.ask('POST', `/v1/neighbours/${host.memberId}/ask`)).json().asked;
+  const { words } = (
+    await further.ask('POST', `/v1/neighbours/${host.memberId}/ask`, { body: '{"confirms":false}' })
+  ).json().asked;
   await soon(async () => assert.deepEqual((await host.ask('GET', '/v1/door')).json().asking?.words, words));
   const { memberId: member } = (await host.ask('GET', '/v1/door')).json().asking;
   await host.ask('POST', '/v1/door/answer', { body: JSON.stringify({ member, isWelcome: true }) });

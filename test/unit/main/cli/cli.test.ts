@@ -601,7 +601,10 @@ test('near lists neighbours, and pairs with a unique match', async () => {
     answer,
     async (dir) => {
       assert.match((await run(dir, 'near')).out, /^team .*\nOrchard +Anna +m1\nOrchard +- +m3\n$/);
-      const joined = await run(dir, 'near', 'Anna');
+      const unchecked = await run(dir, 'near', 'Anna');
+      assert.deepEqual([unchecked.code, unchecked.out], [1, '']);
+      assert.match(unchecked.err, /in a terminal.*--yes/);
+      const joined = await run(dir, 'near', 'Anna', '--yes');
       assert.deepEqual([joined.code, joined.out], [0, 'joined Orchard\n']);
       assert.match(joined.err, /apple river/);
       const two = await run(dir, 'near', 'Orchard');
