@@ -27,7 +27,7 @@ export const OPTIONS = {
   'quoted-rows': { value: 'split|keep', help: 'Split or keep rows that are quoted as a whole' },
   'on-conflict': {
     value: 'keep|overwrite',
-    help: 'Keep or overwrite values that changed in both the file and the table',
+    help: 'Keep or overwrite values that changed in both the file and the bucket',
   },
   'edited-numbers': { value: 'point|comma', help: 'Read edited numbers such as 1,125 with this decimal mark' },
   'edited-texts': { value: 'keep|overwrite', help: 'Keep or overwrite texts that a spreadsheet may have converted' },
@@ -126,7 +126,7 @@ export const GLOBAL_OPTIONS = ['data-dir', 'team', 'json'] as const;
 export const READING = ['r', 'sloppy', 'timeout-ms', 'reachable'] as const;
 export const CONDITIONS = ['if-match', 'if-absent'] as const;
 export const WRITING = ['write-id', 'w', 'fallback', 'sloppy', 'timeout-ms'] as const;
-/** The options of `import` that apply only to spreadsheets. */
+/** The options of `import` for spreadsheets. Of these, only `--on-conflict` also applies to files. */
 export const SHEET_OPTIONS = [
   'sheet',
   'header-row',

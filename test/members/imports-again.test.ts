@@ -258,7 +258,7 @@ test('lists and exports show a file’s own date, and a restore goes by the time
   const times = async () => (await ada.call('keys', { bucket })).keys.map(({ writtenAt }) => writtenAt);
   const [at = ''] = await times();
   await team.pass(5_000);
-  await importFiles(t, ada, {}, { paths: [folder] });
+  await ended(ada, (await ada.call('startFileImport', { bucket, paths: [folder], onConflict: 'overwrite' })).id);
   const [added, replaced = ''] = await times();
   assert.equal(added, date.toISOString());
   assert.ok(replaced > at);

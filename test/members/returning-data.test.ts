@@ -30,7 +30,10 @@ async function setUp(t: TestContext) {
     await ada.call('awaitJob', { id });
     return dir;
   }
-  async function importFiles(dir: string, options: { bucket?: string; bringBack?: boolean } = {}) {
+  async function importFiles(
+    dir: string,
+    options: { bucket?: string; bringBack?: boolean; onConflict?: 'overwrite' } = {},
+  ) {
     const { id } = await ada.call('startFileImport', { bucket, paths: [dir], ...options });
     const job = await ada.call('awaitJob', { id });
     assert.ok(job.kind === 'import' && job.error === undefined);
@@ -92,7 +95,7 @@ test('an export writes edited files, deleted keys, and the keys of another bucke
   await ada.call('deleteRecord', { bucket, key: 'b.md' });
   for (const text of ['unrelated', 'edited']) await put('b.md', text, 'other');
   for (const folder of [bucket, 'other']) {
-    await importFiles(dir, { bucket: folder });
+    await importFiles(dir, { bucket: folder, onConflict: 'overwrite' });
     assert.deepEqual([await read('a.md', folder), await read('b.md', folder)], ['from the file', 'old']);
   }
 });

@@ -1,7 +1,7 @@
 /** `import` of a folder, an archive or a document, and the undo of such an import. */
 import { readFile, stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import type { FileImport, FileImportReport, LeftOutReason } from '../../contract/index.ts';
+import type { ConflictChoice, FileImport, FileImportReport, LeftOutReason } from '../../contract/index.ts';
 import { fileImportReportOf } from '../../exchange/imports/report.ts';
 import { CliError, failureCode, type ExitCode, jobError } from '../exit-codes.ts';
 import { followJobInTerminal, warnOfStaleLinks } from '../output/follow-job.ts';
@@ -58,6 +58,8 @@ export async function refuseForeignJson(path: string): Promise<void> {
 export async function importFiles(call: Invocation, path: string, bucket: string): Promise<ExitCode> {
   const { dryRun } = call;
   const codePage = call.option('code-page');
+  // The member checks the value.
+  const onConflict = call.option('on-conflict') as ConflictChoice | undefined;
   const { id } = await call.api.startFileImport({
     bucket,
     prefix: call.option('prefix'),
@@ -66,6 +68,7 @@ export async function importFiles(call: Invocation, path: string, bucket: string
     codePage: codePage === undefined ? undefined : Number(codePage),
     fallback: call.has('fallback'),
     ...(call.has('bring-back') && { bringBack: true }),
+    ...(onConflict !== undefined && { onConflict }),
     ...(call.has('titles') && { titles: true }),
   });
   const { details: ended } = await followJobInTerminal<'import'>(call, id, () => call.api.stopFileImport({ id }));

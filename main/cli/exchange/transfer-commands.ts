@@ -150,7 +150,7 @@ export async function importAll(call: Invocation): Promise<ExitCode> {
   }
   refuseOptions(call, ['salvage'], 'to daily backups');
   if (file !== '-' && (await holdsFiles(file))) {
-    refuseOptions(call, [...SHEET_OPTIONS, 'key', 'type'], 'to spreadsheets');
+    refuseOptions(call, [...SHEET_OPTIONS.filter((one) => one !== 'on-conflict'), 'key', 'type'], 'to spreadsheets');
     if (bucket !== undefined) return importFiles(call, file, bucket);
     throw new CliError(1, `importing files needs a bucket: import ${shellWord(file)} --bucket BUCKET`);
   }
@@ -172,8 +172,8 @@ export async function importAll(call: Invocation): Promise<ExitCode> {
 
 /** @throws CliError (exit 1) for an option that a backup does not take. Its lines name their own keys. */
 function requireWholeBackup(call: Invocation): void {
+  refuseOptions(call, ['titles', 'on-conflict'], 'to spreadsheets and files');
   refuseOptions(call, SHEET_OPTIONS, 'to spreadsheets');
-  refuseOptions(call, ['titles'], 'to spreadsheets and files');
   refuseOptions(call, ['code-page'], 'to archives');
   const hasKey = (call.option('key') ?? KEY_NAME) !== KEY_NAME;
   if (hasKey || call.option('prefix'))

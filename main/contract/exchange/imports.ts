@@ -2,6 +2,7 @@
 import type { ApiErrorBody, ErrorCode } from '../error-code.ts';
 import type { ExpiryWarnings } from '../data/expiry.ts';
 import type { Phrase } from '../phrase.ts';
+import type { ConflictChoice } from './sheet-report.ts';
 
 export interface FileImportCalls {
   /**
@@ -25,6 +26,8 @@ export interface FileImportCalls {
     readonly fallback?: boolean;
     /** Also writes the files that are older than an edit. */
     readonly bringBack?: boolean;
+    /** Decides about a file that would replace a version that its author has not seen. By default, that file fails. */
+    readonly onConflict?: ConflictChoice;
     /** The text of a Notion row becomes its body instead of a note. */
     readonly titles?: boolean;
     /** See `LegacyNames`. */
@@ -49,6 +52,8 @@ export interface FileImportCalls {
     readonly codePage?: number;
     /** Also writes the files that are older than an edit. */
     readonly bringBack?: boolean;
+    /** As in `startFileImport`. */
+    readonly onConflict?: ConflictChoice;
   }) => FileImport;
   /** Starts writing, or continues a stopped import. It goes on without its client, and after a restart. */
   runFileImport: (params: { readonly id: string }) => FileImport;
@@ -79,6 +84,7 @@ export interface FileImport {
   readonly prefix: string;
   /** Files that are older than an edit are written too. */
   readonly bringBack?: boolean;
+  readonly onConflict?: ConflictChoice | undefined;
   /** Absent until the files are recognized. */
   readonly app?: ImportApp;
   readonly state: FileImportState;
@@ -97,7 +103,7 @@ export interface FileImport {
   /** The part of `written` that replaces another value. */
   readonly changed: number;
   readonly unchanged: number;
-  /** The part of `unchanged` whose key had the imported value earlier, and was edited since. */
+  /** The part of `unchanged` whose key keeps an edit that the file lacks. */
   readonly superseded?: number;
   /** The first 100 keys that could not be read or written. */
   readonly failures: readonly ImportFailure[];

@@ -19,6 +19,7 @@ import type { Jobs } from '../../base/runtime/jobs.ts';
 import type { ExpiryPorts } from '../../data/expiry/scan.ts';
 import { expiryWarnings } from '../../data/expiry/warnings.ts';
 import { withoutPhrases } from '../../data/jobs/calls.ts';
+import { CONFLICT_OPTIONS } from '../sheets/changes/conflict-options.ts';
 import { CODE_PAGES } from '../../shared/code-pages.ts';
 import type { ImportJob } from './import-job.ts';
 import type { Imports } from './imports.ts';
@@ -74,6 +75,7 @@ export const IMPORT_CALLS = defineCalls<ImportsHost>()({
       dryRun: optionalFlag,
       fallback: optionalFlag,
       bringBack: optionalFlag,
+      onConflict: CONFLICT_OPTIONS.onConflict,
       titles: optionalFlag,
       codePage: optional(codePage),
     }),
@@ -111,6 +113,7 @@ export const IMPORT_CALLS = defineCalls<ImportsHost>()({
       prefix: optional(prefix),
       codePage: optional(codePage),
       bringBack: optionalFlag,
+      onConflict: CONFLICT_OPTIONS.onConflict,
     }),
     handle: (host, { id, ...chosen }) => start(host, id, (job) => job.preview(chosen)),
   },

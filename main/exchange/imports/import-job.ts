@@ -107,7 +107,9 @@ export class ImportJob {
     prefix = this.info.prefix,
     codePage = this.#codePage,
     bringBack,
-  }: Partial<Pick<FileImport, 'bucket' | 'prefix' | 'bringBack'>> & Pick<ImportSource, 'codePage'> = {}): void {
+    onConflict,
+  }: Partial<Pick<FileImport, 'bucket' | 'prefix' | 'bringBack' | 'onConflict'>> &
+    Pick<ImportSource, 'codePage'> = {}): void {
     this.#expect(['open', 'preview']);
     this.#codePage = codePage;
     this.job.preview(async () => {
@@ -120,6 +122,7 @@ export class ImportJob {
       total: 0,
       ...NO_IMPORT_TALLY,
       ...(bringBack !== undefined && { bringBack }),
+      onConflict,
     });
   }
 
@@ -160,6 +163,7 @@ export class ImportJob {
       keepsExisting: state.isCopy === true,
       isExport: state.app === 'ringleaf',
       bringBack: state.bringBack === true,
+      onConflict: state.onConflict,
     });
   }
 

@@ -60,17 +60,38 @@ export class ImportedFile {
 
   /** The bytes that replace `stored`. A record that was edited gets only the fields that differ from the base. */
   appliedTo(stored: readonly Version[], base: Hashes | undefined): Buffer | undefined {
-    if (base?.fields === undefined || this.step.isSibling) return this.bytes;
+    const change = this.#fieldChange(stored, base);
+    if (change === undefined || !change.isEdited) return this.bytes;
+    const { names, record, now } = change;
+    return Buffer.from(names.reduce((text, name) => withField(text, name, record.fields.get(name)), now.text));
+  }
+
+  wasExportedFrom(stored: Version & { readonly dot: string }): boolean {
+    const { exported } = this.step;
+    return exported !== undefined && (exported.dot === stored.dot || exported.hash === fileHashOf(stored));
+  }
+
+  /** Whether `appliedTo` would replace something that has changed since the base. */
+  clashesWith(stored: Version, base: Hashes): boolean {
+    const change = this.#fieldChange([stored], base);
+    if (change === undefined) return base.files?.includes(fileHashOf(stored)) !== true;
+    const { names, before, after } = change;
+    const now = hashesOf(change.now.fields);
+    return names.map(fieldHash).some((name) => now.get(name) !== before.get(name) && now.get(name) !== after.get(name));
+  }
+
+  /** The fields in which the file differs from the base. `undefined` unless file, base and value are all records. */
+  #fieldChange(stored: readonly Version[], base: Hashes | undefined) {
+    if (base?.fields === undefined || this.step.isSibling) return undefined;
     const record = this.#record();
     const now = parseSoleRecord(stored);
-    if (record === undefined || now === undefined || encodeFields(hashesOf(now.fields)) === base.fields)
-      return this.bytes;
+    if (record === undefined || now === undefined) return undefined;
     const before = decodeFields(base.fields);
     const after = hashesOf(record.fields);
-    const changed = [...new Set([...record.fields.keys(), ...now.fields.keys()])].filter(
+    const names = [...new Set([...record.fields.keys(), ...now.fields.keys()])].filter(
       (name) => before.get(fieldHash(name)) !== after.get(fieldHash(name)),
     );
-    return Buffer.from(changed.reduce((text, name) => withField(text, name, record.fields.get(name)), now.text));
+    return { names, record, now, before, after, isEdited: encodeFields(hashesOf(now.fields)) !== base.fields };
   }
 
   hash(): Promise<string> {
@@ -87,6 +108,11 @@ export class ImportedFile {
     const { contentType } = this.step;
     return isJsonType(contentType) ? parseSoleRecord([{ value: this.bytes, contentType }]) : undefined;
   }
+}
+
+/** A large file's value is its manifest, whose hash equals no file's. */
+function fileHashOf({ value = new Uint8Array(), contentType }: Version): string {
+  return endFileHash(beginFileHash(contentType).update(value));
 }
 
 function hashesOf(fields: ReadonlyMap<string, string>): FieldHashes {

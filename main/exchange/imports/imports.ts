@@ -1,6 +1,6 @@
 /** Imports of files, as jobs. Each has a folder below `imports/` in the data folder. */
 import { createImportUndoId } from '../../../p2p/write-id.ts';
-import type { FileImport } from '../../contract/index.ts';
+import type { ConflictChoice, FileImport } from '../../contract/index.ts';
 import type { Job } from '../../base/runtime/job.ts';
 import type { Jobs } from '../../base/runtime/jobs.ts';
 import { t } from '../../shared/messages/imports.ts';
@@ -16,6 +16,7 @@ export interface NewImport extends ImportSource {
   /** Uses the offline fallback. */
   readonly fallback?: boolean;
   readonly bringBack?: boolean;
+  readonly onConflict?: ConflictChoice | undefined;
 }
 
 export interface Imports {
@@ -58,11 +59,12 @@ export async function startImports(jobs: Jobs, team: ImportTeam): Promise<Import
     },
   });
   return {
-    create({ bucket, prefix = '', paths, items, codePage, titles, fallback = false, bringBack }) {
+    create({ bucket, prefix = '', paths, items, codePage, titles, fallback = false, bringBack, onConflict }) {
       const counts = { notes: 0, records: 0, pictures: 0, files: 0, bytes: 0 };
       const found = { total: 0, counts, tables: [], leftOut: [], leftOutCounts: {} };
       const state = { bucket, prefix: asFolder(prefix), ...found, ...NO_IMPORT_TALLY, fallback };
-      return importOf(runner.create({ ...state, ...(bringBack && { bringBack }), ...(items && { isCopy: true }) }), {
+      const choices = { ...(bringBack && { bringBack }), ...(onConflict && { onConflict }) };
+      return importOf(runner.create({ ...state, ...choices, ...(items && { isCopy: true }) }), {
         paths,
         items,
         codePage,

@@ -7,10 +7,11 @@
  */
 import * as v from 'valibot';
 import { VALUE_BYTES_MAX } from '../../../p2p/bounds.ts';
-import { type CausalContext, type ReadOutcome, type ReadSibling, withLastChange } from '../../../p2p/index.ts';
+import { asLastChanged, type CausalContext, type ReadOutcome, type ReadSibling } from '../../../p2p/index.ts';
+import { withLastChange } from '../../../p2p/index.ts';
 import { createWriteId, isImportUndo, writeKind } from '../../../p2p/write-id.ts';
 import { ApiError } from '../../contract/api-error.ts';
-import type { KeyName } from '../../contract/index.ts';
+import type { ConflictChoice, KeyName } from '../../contract/index.ts';
 import { fileDateOf } from '../../base/disk/dates.ts';
 import { createYielder } from '../../base/engine/backoff.ts';
 import { GROUP_BYTES, groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
@@ -63,6 +64,8 @@ interface RunOptions {
   readonly isExport?: boolean;
   /** Also writes the files that are older than an edit. */
   readonly bringBack?: boolean;
+  /** Without it, a file that would replace somebody's work fails with `KEY_EXISTS`. */
+  readonly onConflict?: ConflictChoice | undefined;
 }
 
 /** The key that a file is imported to. */
@@ -330,8 +333,14 @@ class Run {
     }
     if (live.length > 1 && !isSibling) throw new ApiError('HAS_SIBLINGS', t.phrase('inConflict', { key: name.key }));
     if (!isSibling) refuseLater(this.#options.job, read.siblings);
+    const { onConflict, bringBack } = this.#options;
+    const mayReplace = isSibling || bringBack === true || onConflict === 'overwrite';
+    if (stored !== undefined && !mayReplace && this.#isConflict(file, stored, base)) {
+      if (onConflict === 'keep') return 'superseded';
+      throw new ApiError('KEY_EXISTS', t.phrase('differs'));
+    }
     if (this.#options.dryRun) return live.length === 0 || isSibling ? 'added' : 'changed';
-    const value = this.#options.bringBack ? file.bytes : file.appliedTo(live, base);
+    const value = bringBack ? file.bytes : file.appliedTo(live, base);
     const version = value === undefined ? await this.#storeParts({ ...file.step, ...name }) : { value, contentType };
     const entry = { ...entryOf(name, read.siblings, version), at, ...(isSibling && { isSibling }) };
     return {
@@ -342,6 +351,13 @@ class Run {
       marks,
       revival: isSibling ? undefined : revival,
     };
+  }
+
+  /** Whether the file would replace something that is neither its exported version nor this device's earlier import. */
+  #isConflict(file: ImportedFile, stored: ReadSibling, base: Base | undefined): boolean {
+    if (file.wasExportedFrom(stored)) return false;
+    if (!isEdit(stored)) return asLastChanged(stored).writtenBy !== this.#options.team.self;
+    return base === undefined || file.clashesWith(stored, base);
   }
 
   async #reasonToSkip(

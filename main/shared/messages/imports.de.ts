@@ -32,6 +32,8 @@ export default {
     stalled: 'Das Lesen dieser Dateien wurde nach { $seconds } Sekunden ohne Fortschritt abgebrochen.',
     changedOnDisk: '{ $name } wurde nach dem Lesen auf dem Datenträger geändert. Importieren Sie die Datei erneut.',
     inConflict: '{ $key } hat einen Konflikt. Lösen Sie ihn und importieren Sie erneut.',
+    differs:
+      'Das Team hat eine andere Version, die erhalten bleibt. Mit onConflict=overwrite oder --on-conflict overwrite ersetzen Sie sie.',
     wrongState: 'Diese Aktion ist im Importstatus „{ $state }“ nicht verfügbar.',
     tooMany:
       'Es können höchstens { $max } Importe gleichzeitig laufen. Versuchen Sie es erneut, wenn einer abgeschlossen ist.',

@@ -28,6 +28,8 @@ export const t = translator('imports', {
   stalled: 'Reading these files timed out after { $seconds } seconds without progress.',
   changedOnDisk: '{ $name } changed on disk after it was read. Import it again.',
   inConflict: '{ $key } has a conflict. Resolve it and import again.',
+  differs:
+    'The team has a different version, which was kept. To replace it, use onConflict=overwrite or --on-conflict overwrite.',
   wrongState: 'This action isn’t available while the import’s state is "{ $state }".',
   tooMany: 'Only { $max } imports can run at a time. Try again when one finishes.',
   unknown: 'Couldn’t find this import on this device. It may have expired.',

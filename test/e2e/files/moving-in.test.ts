@@ -131,6 +131,9 @@ test('a dropped zip is kept or imported; damage is explained', TIMEOUT, async ()
 
   await drop('Recipes.zip');
   await page.getByTestId('import-into-open').check();
+  await page.getByTestId('import-failures').filter({ hasText: 'The team has a different version' }).waitFor();
+  await checkScreen(page, 'moving-in-conflict');
+  await page.getByTestId('import-overwrite').check();
   await page.getByTestId('import-changed').filter({ hasText: '1 item with the same name will be replaced' }).waitFor();
   await checkScreen(page, 'moving-in-replacing');
   await page.getByTestId('import-now').click();

@@ -32,6 +32,11 @@
       .filter(([, count]) => count > 0)
       .toSorted(([a], [b]) => RANKS[a] - RANKS[b]),
   );
+
+  /** The member's message for a conflict names the options of programs. */
+  function causeOf(failure: FileImport['failures'][number]): string {
+    return failure.code === 'KEY_EXISTS' && of.state !== 'undone' ? t('differs') : errorText(failure);
+  }
 </script>
 
 {#snippet list(lines: readonly string[], count: number)}
@@ -45,7 +50,7 @@
   <details class="failed" open={of.failed <= 3} data-testid="import-failures">
     <summary>{t(of.state === 'undone' ? 'undoFailures' : 'failures', { count: of.failed })}</summary>
     {@render list(
-      of.failures.map((failure) => t('failure', { name: visibleTitle(failure.key), cause: errorText(failure) })),
+      of.failures.map((failure) => t('failure', { name: visibleTitle(failure.key), cause: causeOf(failure) })),
       of.failed,
     )}
   </details>

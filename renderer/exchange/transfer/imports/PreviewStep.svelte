@@ -34,6 +34,7 @@
     return error === null ? 'lookingThrough' : 'notImported';
   });
   const isIdle = $derived(draft.isCurrent && preview?.written === 0);
+  const hasConflicts = $derived(preview?.failures.some(({ code }) => code === 'KEY_EXISTS') === true);
   const exists = $derived(app.buckets?.map(folderName).includes(draft.name.normalize('NFC')) === true);
   const close = (): void => app.overlays.close();
 
@@ -51,6 +52,11 @@
 
   function chooseRestoreSuperseded(isOn: boolean): void {
     draft.restoresSuperseded = isOn;
+    void draft.retarget();
+  }
+
+  function chooseOverwrite(isOn: boolean): void {
+    draft.overwrites = isOn;
     void draft.retarget();
   }
 </script>
@@ -126,7 +132,7 @@
         {#if preview.changed > 0}
           <p class="replaces" data-testid="import-changed">{t('willReplace', { count: preview.changed })}</p>
         {/if}
-        {#if preview.written === 0}
+        {#if preview.written === 0 && !hasConflicts}
           <p data-testid="import-nothing">{t(preview.unchanged > 0 ? 'allThere' : 'empty')}</p>
         {:else if preview.unchanged > 0}
           <p data-testid="import-unchanged">{t('thereAlready', { count: preview.unchanged })}</p>
@@ -137,7 +143,7 @@
       {/if}
     </div>
     {#if preview.superseded || preview.bringBack}
-      <label class="restore-superseded">
+      <label class="choice">
         <input
           type="checkbox"
           bind:checked={() => draft.restoresSuperseded, chooseRestoreSuperseded}
@@ -148,6 +154,12 @@
     {/if}
     {#if reading !== null}{@render progress()}{/if}
     <LeftOut of={preview} />
+    {#if hasConflicts || preview.onConflict === 'overwrite'}
+      <label class="choice">
+        <input type="checkbox" bind:checked={() => draft.overwrites, chooseOverwrite} data-testid="import-overwrite" />
+        {t('overwrite')}
+      </label>
+    {/if}
   {:else if error === null}
     {@render progress()}
   {/if}
@@ -184,7 +196,7 @@
     gap: var(--space-2);
     overflow-wrap: anywhere;
   }
-  .restore-superseded {
+  .choice {
     display: flex;
     align-items: center;
     gap: var(--space-2);

@@ -51,6 +51,8 @@ export class ImportDraft {
   codePage = $state<number | null>(null);
   /** Also writes the files that are older than an edit. */
   restoresSuperseded = $state(false);
+  /** Also writes the files that would replace a version that their author has not seen. */
+  overwrites = $state(false);
   /** `null` once the member has all files. */
   sent = $state.raw<Sent | null>({ files: 0, bytes: 0 });
   /** The progress while the member reads the files, otherwise `null`. */
@@ -69,6 +71,7 @@ export class ImportDraft {
     const { bucket, prefix } = this.#target();
     if (this.codePage !== null && this.codePage !== this.preview?.legacyNames?.codePage) return false;
     if (this.restoresSuperseded !== (this.preview?.bringBack ?? false)) return false;
+    if (this.overwrites !== (this.preview?.onConflict === 'overwrite')) return false;
     return this.reading === null && this.preview?.bucket === bucket && this.preview.prefix === prefix;
   }
 
@@ -155,6 +158,7 @@ export class ImportDraft {
         id,
         ...this.#target(),
         bringBack: this.restoresSuperseded,
+        ...(this.overwrites && { onConflict: 'overwrite' }),
         ...(this.codePage !== null && { codePage: this.codePage }),
       });
       while (this.reading.state === 'reading') {

@@ -113,6 +113,8 @@ export default {
      *[other] { $count } Elemente wurden seitdem in Ringleaf bearbeitet. Diese Änderungen bleiben erhalten.
     }`,
     restoreSuperseded: 'Neuere Änderungen mit diesen Dateien überschreiben',
+    differs: 'Das Team hat eine andere Version.',
+    overwrite: 'Versionen des Teams durch diese Dateien ersetzen',
     allThere: 'Es gibt nichts zu importieren. Alle Elemente sind bereits vorhanden.',
     empty: 'Es gibt nichts zu importieren.',
     import: 'Importieren',

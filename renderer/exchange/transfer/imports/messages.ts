@@ -110,6 +110,8 @@ export const t = translator('importing', {
    *[other] { $count } items have since been edited in Ringleaf. Those edits will be kept.
   }`,
   restoreSuperseded: 'Overwrite newer edits with these files',
+  differs: 'The team has a different version.',
+  overwrite: 'Replace the team’s versions with these files',
   allThere: 'Nothing to import. All items already exist.',
   empty: 'Nothing to import.',
   import: 'Import',

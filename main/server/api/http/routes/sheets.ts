@@ -57,6 +57,7 @@ const FILE_PARAMETERS: ReadonlySet<string> = new Set<keyof typeof IMPORT_QUERY>(
   'titles',
   'dryRun',
   'bringBack',
+  'onConflict',
   'prefix',
   'name',
   'codePage',
@@ -104,7 +105,7 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
           keepText: { description: 'Reads a column with cells such as `1.0` as text, unless it is declared numeric.' },
           bringBack: { description: 'Also writes the cells and files that are older than an edit.' },
           onConflict: {
-            description: 'Keeps or overwrites the values that have changed both in the spreadsheet and in the bucket.',
+            description: 'Keeps or overwrites the values that have changed both in the file and in the bucket.',
             enum: CONFLICT_CHOICES,
           },
           editedNumbers: {
@@ -181,6 +182,7 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
           fallback: fallback === true,
           titles: titles === true,
           bringBack: bringBack === true,
+          onConflict: options.onConflict,
           ...(typeof codePage === 'number' && { codePage }),
           sheetParameter: Object.keys(given).find((one) => given[one] !== false && !FILE_PARAMETERS.has(one)),
           sheetBytesMax: SHEET_BYTES_MAX,

@@ -35,16 +35,17 @@ test('the same import again keeps what was edited since', async (t) => {
   const again = await start(first).ended();
   assert.deepEqual([numbers(again), again.superseded], ['done: 0 written, 0 changed, 1 unchanged, 0 failed', 1]);
   assert.deepEqual(await texts('a.md'), ['Ben']);
-  // A changed file replaces the edit, and any file replaces what an import or its undo has written.
-  const job = start(second);
+  // A changed file replaces an edit only on request, also one that an undo has restored.
+  const job = start(second, { onConflict: 'overwrite' });
   await job.ended();
   await job.undo();
   await job.ended();
-  for (const [folder, text] of [
-    [second, 'two'],
-    [first, 'one'],
+  for (const [folder, options, text] of [
+    [second, {}, 'Ben'],
+    [second, { onConflict: 'overwrite' }, 'two'],
+    [first, {}, 'one'],
   ] as const) {
-    await start(folder).ended();
+    await start(folder, options).ended();
     assert.deepEqual(await texts('a.md'), [text]);
   }
 });

@@ -30,6 +30,8 @@ test('a preview writes nothing, and the same import again writes nothing', async
   job.preview();
   assert.equal(numbers(await job.ended()), 'preview: 4 written, 0 changed, 0 unchanged, 0 failed');
   job.preview({ prefix: 'in' });
+  assert.equal(numbers(await job.ended()), 'preview: 3 written, 0 changed, 0 unchanged, 1 failed');
+  job.preview({ onConflict: 'overwrite' });
   assert.equal(numbers(await job.ended()), 'preview: 4 written, 1 changed, 0 unchanged, 0 failed');
   assert.deepEqual(puts, []);
   job.run();
@@ -49,7 +51,8 @@ test('an undo restores, deletes, and keeps what was edited since, also after a r
   const { office, imports, open, start, texts } = await setUp(t);
   await start(folderWith(t, { 'large.bin': LARGE })).ended();
   await office.benWrites('old', at('replaced.md'));
-  const job = start(folderWith(t, { 'new.md': 'n', 'replaced.md': 'r', 'edited.md': 'e', 'large.bin': `x${LARGE}` }));
+  const files = { 'new.md': 'n', 'replaced.md': 'r', 'edited.md': 'e', 'large.bin': `x${LARGE}` };
+  const job = start(folderWith(t, files), { onConflict: 'overwrite' });
   await job.ended();
   await office.benWrites('Ben', at('edited.md'));
   await imports.close();
