@@ -109,7 +109,7 @@ export const OPTIONS = {
   list: { help: 'List invites, or the records in the Trash' },
   wide: { help: "Include the terminal's extra columns when piped" },
   stop: { help: 'Stop mirroring, and keep the files and keys' },
-  answer: { value: 'restore|delete', help: 'Restore missing files, or delete them for the whole team' },
+  answer: { value: 'ANSWER', help: 'Missing files: restore or delete. New files: share or keep' },
   release: { value: 'PATH', help: 'Update this mirrored file although it is in use' },
   'keep-dates': { help: 'Keep the dates of new files' },
   access: { value: 'ACCESS', help: 'Add the device as admin, editor (default) or reader', choices: ACCESS_LEVELS },

@@ -123,7 +123,10 @@ export type Job = JobSubject & {
   readonly failed: number;
   /** Whether `undoJob` has anything to revert. */
   readonly canUndo: boolean;
-  /** After an undo: the keys that were not reverted, because later work has changed them or needs them. */
+  /**
+   * After an undo: the keys that were not reverted, because later work has changed them or needs them. For a deletion:
+   * the files that moved to the notes that link to them, which `done` and `total` omit.
+   */
   readonly kept?: number;
   /** The cause of the state `failed`. */
   readonly error?: ApiErrorBody;

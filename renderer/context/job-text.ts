@@ -52,8 +52,9 @@ export function firstFailureText({ failures: [first] }: Job): string {
 export function jobOutcomeText(job: Job): string {
   const remarks = [
     firstFailureText(job),
+    job.kind === 'deletion' && job.kept !== undefined ? t('filesKept', { count: job.kept }) : '',
     job.relinked === 0 ? '' : t('linksUpdated', { count: job.relinked }),
-    job.linksIncomplete === true ? t('linksMaybeStale') : '',
+    job.linksIncomplete === true ? t(job.kind === 'deletion' ? 'filesMaybeLinked' : 'linksMaybeStale') : '',
     job.attachmentsLeft === true ? t('attachmentsLeft') : '',
     job.unindexed === undefined ? '' : t('linksUnscanned', { names: job.unindexed.map(visibleFolder).join(', ') }),
   ].filter((remark) => remark !== '');

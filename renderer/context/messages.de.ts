@@ -50,6 +50,12 @@ export default {
     }`,
     linksMaybeStale:
       'Einige Notizen konnten nicht geprüft oder aktualisiert werden und verweisen möglicherweise noch auf den alten Namen.',
+    filesKept: `{ $count ->
+      [one] 1 Datei wurde in den Ordner einer Notiz verschoben, die sie verwendet.
+     *[other] { $count } Dateien wurden in die Ordner der Notizen verschoben, die sie verwenden.
+    }`,
+    filesMaybeLinked:
+      'Einige Notizen konnten nicht geprüft oder aktualisiert werden und verwenden möglicherweise Dateien, die jetzt im Papierkorb sind.',
     linksUnscanned: 'Links in { $names } wurden nicht geprüft, weil die Suche dort deaktiviert ist.',
     attachmentsLeft: 'Anhänge wurden nicht verschoben, weil ungeprüfte Notizen sie möglicherweise verwenden.',
     renamedByOther: '{ $person } hat { $from } in { $to } umbenannt.',

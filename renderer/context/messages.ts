@@ -47,6 +47,11 @@ export const t = translator('context', {
    *[other] Updated links in { $count } notes.
   }`,
   linksMaybeStale: 'Some notes couldn’t be checked or updated, and may still link to the old name.',
+  filesKept: `{ $count ->
+    [one] Moved 1 file to the folder of a note that uses it.
+   *[other] Moved { $count } files to the folders of notes that use them.
+  }`,
+  filesMaybeLinked: 'Some notes couldn’t be checked or updated, and may use files that are now in the Trash.',
   linksUnscanned: 'Links in { $names } weren’t checked because search is turned off there.',
   attachmentsLeft: 'Attachments weren’t moved because notes that couldn’t be checked may use them.',
   renamedByOther: '{ $person } renamed { $from } to { $to }.',

@@ -120,7 +120,8 @@ exits:
         does: 'Sync a bucket with a folder on disk, or list mirrors',
         options: ['stop', 'answer', 'release', 'keep-dates'],
         more: `Exits after the first sync. The member keeps syncing, even after a restart. If the folder or many of
-its files go missing, the mirror pauses until you use --answer.`,
+its files go missing, the mirror pauses until you use --answer. It also pauses while the bucket is deleted,
+and then asks before it shares the files that were added meanwhile.`,
         examples: ['ringleaf mirror notes ./notes', 'ringleaf mirror notes --stop'],
         load: async () => (await import('../exchange/mirror-command.ts')).mirror,
       }),

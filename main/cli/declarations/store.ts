@@ -205,6 +205,8 @@ whole bucket.`,
       defineCommand('del-all', {
         words: 'BUCKET PREFIX',
         does: 'Delete all keys that start with a prefix',
+        more: `A folder's file that a note elsewhere links to moves to that note's folder. The prefix "" deletes the
+whole bucket, which removes its files from all mirrors and pauses them.`,
         examples: ['ringleaf del-all notes drafts/'],
         load: async () => (await import('../records/job-commands.ts')).deleteAll,
       }),

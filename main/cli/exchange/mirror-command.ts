@@ -1,6 +1,6 @@
 /** The command that keeps a folder on disk in step with a bucket. The member does the work. */
 import { resolve } from 'node:path';
-import type { Mirror } from '../../contract/index.ts';
+import type { Mirror, MirrorQuestion } from '../../contract/index.ts';
 import { CliError, exitCodeOf, type ExitCode } from '../exit-codes.ts';
 import { warnOfExpiry } from '../records/expiry-command.ts';
 import type { Invocation } from '../invocation.ts';
@@ -50,10 +50,17 @@ function warn(call: Invocation, { bucket, dir, error, question, problems, proble
   for (const { name, message } of problems) call.warn(`${showName(name || bucket)}: ${message}`);
   if (problemCount > problems.length) call.warn(`${problemCount - problems.length} more couldn't be synced`);
   if (error !== undefined) call.warn(`${dir}: ${error.message}`);
-  if (question === undefined) return;
-  const cause =
-    question.reason === 'folder-missing' ? `${dir} or its marker is missing` : `files are missing from ${dir}`;
-  call.warn(
-    `${showName(bucket)} is paused: ${cause}. Use "--answer restore" to restore the files, or "--answer delete" to delete ${question.files} for the whole team`,
-  );
+  if (question !== undefined) call.warn(`${showName(bucket)} ${describeQuestion(dir, question)}`);
+}
+
+function describeQuestion(dir: string, { reason, files, examples }: MirrorQuestion): string {
+  if (reason === 'folder-deleted')
+    return `is paused: the folder was deleted, and nothing in ${dir} is shared. Restore the folder to resume, or use "--stop"`;
+  if (reason === 'new-files') {
+    const names = examples.map((path) => showName(path)).join(', ');
+    const more = files > examples.length ? ` and ${files - examples.length} more` : '';
+    return `has files that were added while the folder was deleted: ${names}${more}. Use "--answer share" to share them with the team, or "--answer keep" to keep them on this computer`;
+  }
+  const cause = reason === 'folder-missing' ? `${dir} or its marker is missing` : `files are missing from ${dir}`;
+  return `is paused: ${cause}. Use "--answer restore" to restore the files, or "--answer delete" to delete ${files} for the whole team`;
 }

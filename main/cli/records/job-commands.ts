@@ -94,7 +94,9 @@ async function awaitJob(call: Invocation, { id }: Pick<Job, 'id'>): Promise<Exit
 function finish(call: Invocation, result: Job | MoveReport, summary: string): ExitCode {
   call.print(result, () => `${summary}\n`);
   for (const { key, message } of result.failures) call.warn(`${showName(key)}: ${message}`);
-  warnOfStaleLinks(call, result);
+  if (!('kind' in result) || result.kind !== 'deletion') warnOfStaleLinks(call, result);
+  else if (result.linksIncomplete === true)
+    call.warn("some notes couldn't be checked or updated, and may link to files that are now in the Trash");
   if (result.attachmentsLeft === true)
     call.warn("attachments weren't moved, because notes that couldn't be checked may link to them");
   warnOfUnindexed(call, result);

@@ -11,7 +11,10 @@ export interface MoveCalls {
    * is taken, fails the call with `NOT_FOUND` or `KEY_EXISTS`. With several keys, each is one of the job's `failures`.
    */
   startMove: (params: { readonly items: readonly MoveItem[] }) => Job & ExpiryWarnings;
+  /** Deletes keys and folders. A folder's file that a note or record elsewhere links to moves to that note's folder. */
   startDeletion: (params: { readonly items: readonly DeletionItem[] }) => Job;
+  /** Tells what `startDeletion` would do with the files in these folders. Changes nothing. */
+  previewDeletion: (params: { readonly items: readonly DeletionItem[] }) => DeletionPreview;
   /** Changes, creates, deletes and merges records. A record that is left as it was is among the job's `failures`. */
   startTableChange: (
     params: {
@@ -47,6 +50,13 @@ export interface RecordMerge {
   readonly context: string;
   /** `null` is a deletion. */
   readonly merge: { readonly value: string; readonly encoding: Encoding; readonly contentType: string } | null;
+}
+
+export interface DeletionPreview {
+  /** The files that would move instead. */
+  readonly kept: number;
+  /** Notes that could not be checked may link to the other files. */
+  readonly linksIncomplete?: true;
 }
 
 export interface MoveReport

@@ -22,14 +22,17 @@ export interface MirrorCalls {
   /** Stops a mirror. The files and the keys stay. */
   stopMirror: (params: { readonly bucket: string }) => Record<string, never>;
   mirrors: (params: Record<string, never>) => { readonly mirrors: readonly Mirror[] };
-  /** Answers the question of a paused mirror, and returns when the following pass has ended. */
+  /** Answers a mirror's question, and returns when the following pass has ended. */
   answerMirror: (params: { readonly bucket: string; readonly answer: MirrorAnswer }) => Mirror;
   /** Updates a `releasable` file, as after a crash of its program. Its next save is a sibling. */
   releaseMirrorFile: (params: { readonly bucket: string; readonly path: string }) => Mirror;
 }
 
-/** `delete` deletes the missing files in the team too. `restore` writes them to the disk again. */
-export type MirrorAnswer = 'delete' | 'restore';
+/**
+ * For missing files, `delete` deletes them in the team too, and `restore` writes them to the disk again. For `new-files`,
+ * `share` stores them in the team, and `keep` leaves them on this disk only.
+ */
+export type MirrorAnswer = 'delete' | 'restore' | 'share' | 'keep';
 
 export interface Mirror {
   readonly bucket: string;
@@ -48,9 +51,13 @@ export interface Mirror {
 }
 
 export interface MirrorQuestion {
-  /** `folder-missing`: the folder or its marker is gone. `many-deleted`: many files are gone from the folder. */
-  readonly reason: 'folder-missing' | 'many-deleted';
-  /** The files that the answer `delete` deletes in the team. */
+  /**
+   * `folder-missing`: the folder or its marker is gone. `many-deleted`: many files are gone from the folder.
+   * `folder-deleted`: the whole bucket was deleted; a restore ends this pause, and no answer does. `new-files`: files
+   * appeared during that pause; the mirror syncs the others meanwhile.
+   */
+  readonly reason: 'folder-missing' | 'many-deleted' | 'folder-deleted' | 'new-files';
+  /** The files that the answer `delete` deletes in the team, or that `share` stores. */
   readonly files: number;
   /** The first five of their paths. */
   readonly examples: readonly string[];

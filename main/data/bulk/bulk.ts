@@ -1,9 +1,11 @@
 /** Moves and deletions, as jobs. Each is reverted by a new job. */
+import { MOVES_BUCKET } from '../../../p2p/index.ts';
 import { findEmptyTargets } from '../columns/carry.ts';
-import type { DeletionItem, Job as JobInfo, JobRequest, MoveItem } from '../../contract/index.ts';
+import type { DeletionItem, DeletionPreview, Job as JobInfo, JobRequest, MoveItem } from '../../contract/index.ts';
 import { requireAccess } from '../../base/engine/access.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import type { Engine } from '../../base/engine/engine.ts';
+import { setUp } from '../../base/engine/internal-buckets.ts';
 import { NO_PROGRESS } from '../../base/runtime/job-progress.ts';
 import type { Job, JobKind } from '../../base/runtime/job.ts';
 import type { JobRunner, Jobs } from '../../base/runtime/jobs.ts';
@@ -12,19 +14,21 @@ import { SerialQueue } from '../../shared/serial-queue.ts';
 import type { Links } from '../links/links.ts';
 import type { MovePorts } from '../moves/ports.ts';
 import { isLive } from '../../base/formats/versions.ts';
+import { deletionSteps, surveyDeletion } from './deletion-plan.ts';
 import { JobRun, type RunInit } from './job-run.ts';
 import { BULK_STATE, type BulkPlan, type BulkState, planFile, readPlan } from './plan.ts';
-import { type BucketPorts, deletionSteps, moveSteps, prepareBuckets } from './steps.ts';
+import { type BucketPorts, moveSteps, prepareBuckets } from './steps.ts';
 
 export interface BulkInit extends BucketPorts, Pick<RunInit, 'forwarder'> {
   readonly portsOf: (engine: Engine) => MovePorts;
-  readonly links: Pick<Links, 'planRelink' | 'findExclusiveAttachments'>;
+  readonly links: Pick<Links, 'planRelink' | 'findExclusiveAttachments' | 'linkedFromOutside'>;
   readonly jobs: Jobs;
 }
 
 export interface Bulk {
   startMove(items: readonly MoveItem[]): Promise<JobInfo>;
   startDeletion(items: readonly DeletionItem[]): Promise<JobInfo>;
+  previewDeletion(items: readonly DeletionItem[]): Promise<DeletionPreview>;
   /** Waits for the end of a job. */
   ended(id: string): Promise<JobInfo>;
   /** Like `ended` for a move, but one that changed nothing is forgotten, and its first error is thrown. */
@@ -32,7 +36,7 @@ export interface Bulk {
 }
 
 type BulkJob = Job<BulkState>;
-type InitialState = Pick<BulkState, 'undoes' | 'areAttachmentsLeft'>;
+type InitialState = Pick<BulkState, 'undoes' | 'areAttachmentsLeft' | 'areLinksIncomplete'>;
 
 export async function startBulk(scope: Scope, init: BulkInit): Promise<Bulk> {
   const { engine, portsOf, links, jobs, folderMoves } = init;
@@ -54,7 +58,7 @@ export async function startBulk(scope: Scope, init: BulkInit): Promise<Bulk> {
       ...(undoes !== undefined && { undoes }),
       ...(undoneBy !== undefined && { undoneBy }),
     }),
-    hasChanged: ({ done, undoneBy }) => done > 0 && undoneBy === undefined,
+    hasChanged: ({ done, kept = 0, undoneBy }) => done + kept > 0 && undoneBy === undefined,
     async run(job) {
       const run = new JobRun(runInit, job, await readPlan(job));
       await run.all().finally(() => firstErrors.set(job, run.firstError));
@@ -96,7 +100,8 @@ export async function startBulk(scope: Scope, init: BulkInit): Promise<Bulk> {
     return undo;
   }
 
-  for (const job of moves.list()) if (job.state.isUnfinished === true && !job.isRunning) job.resume(moves.ready);
+  for (const runner of [moves, deletions])
+    for (const job of runner.list()) if (job.state.isUnfinished === true && !job.isRunning) job.resume(runner.ready);
 
   const ended = (id: string): Promise<JobInfo> => jobs.use(id, (job) => job.ended());
   const awaitMoveResult = async (id: string): Promise<JobInfo> => {
@@ -128,8 +133,15 @@ export async function startBulk(scope: Scope, init: BulkInit): Promise<Bulk> {
       return items.length === 1 && items[0]?.folder !== true ? awaitMoveResult(id) : jobs.use(id);
     },
     async startDeletion(items) {
-      const { id } = await start({ kind: 'deletion', items }, { steps: await deletionSteps(engine, items) });
+      const survey = await surveyDeletion(init, items);
+      const steps = await deletionSteps(runInit.ports, survey);
+      if (survey.linked.length > 0) await setUp(engine, MOVES_BUCKET);
+      const { id } = await start({ kind: 'deletion', items }, { steps }, { areLinksIncomplete: !survey.isProven });
       return jobs.use(id);
+    },
+    async previewDeletion(items) {
+      const { linked, isProven } = await surveyDeletion(init, items, { isPreview: true });
+      return { kept: linked.length, ...(!isProven && { linksIncomplete: true }) };
     },
   };
 }

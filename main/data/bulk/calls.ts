@@ -106,6 +106,12 @@ export const BULK_CALLS = defineCalls<BulkHost & LabelsHost>()({
     phone: withoutPaths,
     handle: (host, { items }) => host.session.bulk.startDeletion(items),
   },
+  previewDeletion: {
+    needs: 'reader',
+    params: v.strictObject({ items: list(deletionItem, ITEMS_MAX) }),
+    phone: true,
+    handle: (host, { items }) => host.session.bulk.previewDeletion(items),
+  },
   startTableChange: {
     needs: 'editor',
     params: v.strictObject({

@@ -1,4 +1,4 @@
-/** Runs one move or deletion: its steps, several at a time, and then the rewriting of links. */
+/** Runs one move or deletion: its steps, several at a time, and the rewriting of links. */
 import { dirname, join } from 'node:path';
 import {
   adaptUndo,
@@ -52,6 +52,10 @@ export class JobRun {
   readonly #errors = new Map<JobStep, unknown>();
   #plan: BulkPlan;
   #begun: Promise<void> | undefined;
+  /** The files that a deletion has moved instead. */
+  #kept = 0;
+  /** The wall time of the newest deleted version. */
+  #newestMs = 0;
 
   constructor(init: RunInit, job: Job<BulkState>, plan: BulkPlan) {
     const { request, undoes } = job.state;
@@ -70,6 +74,7 @@ export class JobRun {
           : { inherit: (source) => init.folderMoves.renameMarks(from, to, source) },
       isResumed: job.isResumed,
       startedAt: plan.startedAt,
+      onDeleted: (writtenAt) => void (this.#newestMs = Math.max(this.#newestMs, writtenAt)),
       journal: new UndoJournal(
         request.kind === 'undeletion' ? { files: job.files, folder: join(dirname(job.folder), undoes ?? '') } : job,
       ),
@@ -84,19 +89,12 @@ export class JobRun {
   async all(): Promise<void> {
     const { signal: closing, log } = this.#init.scope;
     const { request } = this.#job.state;
-    const { steps, relink: planned } = this.#plan;
+    const { steps } = this.#plan;
     this.#job.report({ isUnfinished: false });
-    if (planned === undefined) await this.#runSteps();
-    else for (const step of steps) this.#done.set(step, { from: step.to ?? step.from, to: step.from });
-    if (planned !== undefined) this.#job.report({ done: steps.length });
     try {
+      if (request.kind === 'move') await this.#move(request.items);
+      else await this.#deleteOrUndelete();
       closing.throwIfAborted();
-      if (request.kind === 'move' && planned === undefined)
-        this.#plan = { ...this.#plan, stayed: await this.#stayed() };
-      if (request.kind === 'move' && this.#done.size > 0) {
-        if (planned === undefined) await this.#carrySchemas(request.items);
-        await this.#relink();
-      }
       await this.#finishFolders();
     } catch (error) {
       if (!closing.aborted) log('warn', 'A job did not end. It continues at the next start.', { err: error });
@@ -105,6 +103,31 @@ export class JobRun {
     closing.throwIfAborted();
     if (this.#done.size > 0) await this.#save({ reverts: [...this.#done.values()] });
     if (this.#done.size + this.#errors.size < steps.length) throw STOPPED;
+  }
+
+  async #move(items: readonly MoveItem[]): Promise<void> {
+    const { steps, relink: planned } = this.#plan;
+    if (planned === undefined) {
+      await this.#runSteps(steps);
+      this.#init.scope.signal.throwIfAborted();
+      this.#plan = { ...this.#plan, stayed: await this.#stayed() };
+      if (this.#done.size > 0) await this.#carrySchemas(items);
+    } else {
+      for (const step of steps) this.#done.set(step, { from: step.to ?? step.from, to: step.from });
+      this.#job.report({ done: steps.length });
+    }
+    await this.#relink();
+  }
+
+  /** Files move while the folder's notes are live, so that the links of a note that is restored later lead to them. */
+  async #deleteOrUndelete(): Promise<void> {
+    const { kind } = this.#context;
+    const moves = this.#plan.steps.filter(({ to }) => to !== undefined);
+    const others = this.#plan.steps.filter(({ to }) => to === undefined);
+    if (kind === 'undeletion') await this.#runSteps(others);
+    await this.#runSteps(moves);
+    await this.#relink();
+    if (kind === 'deletion') await this.#runSteps(others);
   }
 
   async #stayed(): Promise<readonly KeyName[] | 'all'> {
@@ -140,6 +163,7 @@ export class JobRun {
         this.#done.set(step, { ...revert, from: names[at] ?? revert.from });
     } else if (this.#done.size + this.#failedWith('NOT_FOUND').length === steps.length) {
       const deleted = request.items.filter(({ folder }) => folder === true);
+      for (const { bucket, key } of deleted) if (key === '') await folderMoves.deletions.record(bucket, this.#newestMs);
       await folderMoves.endInto(deleted);
       await this.#recordRemovals(deleted);
     }
@@ -155,11 +179,11 @@ export class JobRun {
     return planFile(this.#job).write(this.#plan);
   }
 
-  async #runSteps(): Promise<void> {
-    const { steps } = this.#plan;
+  async #runSteps(steps: readonly JobStep[]): Promise<void> {
+    if (steps.length === 0) return;
     await this.#attempt(steps.filter(({ note }) => note === undefined));
     for (const ms of this.#job.isResumed ? RETRY_MS : []) {
-      const unreachable = this.#failedWith('QUORUM_UNREACHABLE');
+      const unreachable = steps.filter((step) => hasCode(this.#errors.get(step), 'QUORUM_UNREACHABLE'));
       if (unreachable.length === 0) break;
       await this.#init.scope.clock.sleep(ms, this.#job.signal);
       this.#begun = undefined;
@@ -183,7 +207,7 @@ export class JobRun {
     await this.#attempt(attachments, this.#init.scope.signal);
   }
 
-  #failedWith(code: 'KEY_EXISTS' | 'NOT_FOUND' | 'QUORUM_UNREACHABLE'): readonly JobStep[] {
+  #failedWith(code: 'KEY_EXISTS' | 'NOT_FOUND'): readonly JobStep[] {
     return [...this.#errors].flatMap(([step, error]) => (hasCode(error, code) ? [step] : []));
   }
 
@@ -196,19 +220,21 @@ export class JobRun {
         const revert = await (stop.aborted ? findStep : runStep)(this.#context, step);
         if (revert === undefined) return;
         this.#done.set(step, revert);
+        if (this.#context.kind === 'deletion' && step.to !== undefined) this.#kept += 1;
         this.#errors.delete(step);
       } catch (thrown) {
         const error = fromDiskError(thrown);
         if (!(error instanceof ApiError)) log('error', 'A step of a job failed.', { err: error });
         this.#errors.set(step, error);
       }
-      this.#job.report({ done: this.#done.size });
+      this.#job.report({ done: this.#done.size - this.#kept });
     });
     // An attachment that cannot move stays where it is, and the note's links lead there.
     const errors = [...this.#errors].filter(([{ note }]) => note === undefined);
     this.#job.report({
-      done: this.#done.size,
-      total: this.#plan.steps.length - (this.#errors.size - errors.length),
+      done: this.#done.size - this.#kept,
+      total: this.#plan.steps.length - this.#kept - (this.#errors.size - errors.length),
+      ...(this.#kept > 0 && { kept: this.#kept }),
       failures: errors.slice(0, FAILURES_MAX).map(([step, error]) => failureOf(step, error)),
       failed: errors.length,
     });
@@ -239,11 +265,15 @@ export class JobRun {
     const { ports, links, scope } = this.#init;
     const job = this.#job;
     const moves = this.#moves();
+    if (moves.length === 0) return;
+    scope.signal.throwIfAborted();
+    const isMove = this.#context.kind === 'move';
     const plan = this.#plan.relink ?? (await links.planRelink(moves));
     scope.signal.throwIfAborted();
     // A plan made after some links were rewritten could rewrite them again.
-    if (plan.sources.length > 0) await this.#save({ steps: moves, relink: plan });
-    job.report({ areLinksIncomplete: !plan.complete, ...(plan.unindexed && { unindexed: plan.unindexed }) });
+    if (plan.sources.length > 0) await this.#save({ ...(isMove && { steps: moves }), relink: plan });
+    const areLinksIncomplete = !plan.complete || (!isMove && job.state.areLinksIncomplete === true);
+    job.report({ areLinksIncomplete, ...(plan.unindexed && { unindexed: plan.unindexed }) });
     const names = new Map(moves.map(({ from, to }) => [keyId(from), to]));
     await eachLimit(plan.sources, UNSIZED_KEYS, async ({ bucket, key, rewrites }) => {
       if (scope.signal.aborted) return;

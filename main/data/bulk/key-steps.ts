@@ -1,4 +1,6 @@
 /** The work of a job on one key. Each function can be repeated after a restart. */
+import { asLastChanged, type ReadSibling } from '../../../p2p/index.ts';
+import { writeKind } from '../../../p2p/write-id.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { JobRequest, KeyName } from '../../contract/index.ts';
 import { expiredVersions } from '../expiry/restored.ts';
@@ -27,6 +29,8 @@ export interface StepContext {
   readonly journal: UndoJournal;
   /** The job began before the member started, so the step may be done already. */
   readonly isResumed: boolean;
+  /** Receives the wall time of each version that a deletion replaces. */
+  readonly onDeleted: (writtenAt: number) => void;
 }
 
 /**
@@ -118,21 +122,27 @@ async function reviveExpired(ports: MovePorts, source: KeyName, name: KeyName): 
 
 /** The returned step names no versions if the key was deleted before a restart. */
 async function remove(
-  { ports, journal, startedAt, isResumed }: StepContext,
+  { ports, journal, startedAt, isResumed, onDeleted }: StepContext,
   name: KeyName,
   restored: readonly string[] | undefined,
 ): Promise<JobStep> {
   const { keys } = ports;
   const { siblings, context } = await keys.read(name);
   const live = siblings.filter(isLive);
-  if (isResumed && live.some(({ writtenAt }) => writtenAt > startedAt)) throw changed();
+  if (isResumed && live.some((one) => editedAt(one) > startedAt)) throw changed();
   if (restored !== undefined && live.some((one) => !restored.includes(hashOfVersion(one)))) throw changed();
   const [version] = [...live, ...siblings];
   const origin = version && (await resolveRecordOrigin(ports, name, version));
   if (live.length > 0) await journal.append([entryOf(name, siblings, DELETION)]);
   if (live.length > 0) await keys.write({ ...name, ...DELETION, context });
   else if (!isResumed) throw new ApiError('NOT_FOUND', t.phrase('noSuchRecord'));
+  for (const { writtenAt } of live) onDeleted(writtenAt);
   return { from: name, versions: live.map(({ dot }) => dot), ...(origin !== undefined && { origin }) };
+}
+
+/** The job itself may have rewritten the version's links. */
+function editedAt(version: ReadSibling): number {
+  return (writeKind(version) === 'relink' ? asLastChanged(version) : version).writtenAt;
 }
 
 function changed(): ApiError {

@@ -11,7 +11,7 @@ import type { RelinkPlan } from '../links/links.ts';
 
 export interface JobStep {
   readonly from: KeyName;
-  /** Absent unless the job is a move. */
+  /** In a deletion, only for a file that moves to the note that links to it. */
   readonly to?: KeyName;
   /** For an attachment, the index of its note's step. The file moves only if the note does. */
   readonly note?: number;
@@ -46,7 +46,7 @@ export interface BulkPlan {
   readonly emptyTargets?: readonly string[];
   /** The changes of columns and views. They are planned once the keys have moved, or by the job that this one undoes. */
   readonly schemas?: CarryPlan;
-  /** Present once the keys have moved. `steps` then lists only those that did. */
+  /** Present once the keys have moved. A move's `steps` then list only those that did. */
   readonly relink?: RelinkPlan;
   /** Present once the job has ended: the steps that revert it, in the order of the steps that they revert. */
   readonly reverts?: readonly JobStep[];

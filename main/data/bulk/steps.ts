@@ -3,7 +3,7 @@ import { type ListOutcome, MOVES_BUCKET } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { DeletionItem, KeyName, MoveItem } from '../../contract/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import { everyKey, requireCompleteListing } from '../../base/engine/every-key.ts';
+import { listIndexPages, requireCompleteListing } from '../../base/engine/every-key.ts';
 import { setUp } from '../../base/engine/internal-buckets.ts';
 import { KEY_BYTES_MAX } from '../../../p2p/bounds.ts';
 import { toKey } from '../../base/formats/names.ts';
@@ -17,6 +17,8 @@ import { isSameKey, keyId } from '../../shared/same-key.ts';
 import type { JobStep } from './plan.ts';
 
 type MoveStep = JobStep & { readonly to: KeyName };
+/** Only the keys of a folder are listed, and have a type. */
+type ItemKey = KeyName & { readonly contentType?: string };
 
 /** @throws ApiError `BAD_REQUEST`, or `NOT_FOUND` if there is nothing to move. */
 export async function moveSteps(
@@ -29,10 +31,10 @@ export async function moveSteps(
     if (isSameKey(from, to)) throw new ApiError('BAD_REQUEST', t.phrase('moveToItself'));
     const isInside = from.bucket === to.bucket && to.key.startsWith(from.key) && folderOf(from.key) === from.key;
     if (folder && isInside) throw new ApiError('BAD_REQUEST', t.phrase('moveIntoItself'));
-    for (const name of await listKeysToDelete(engine, { ...from, folder }))
-      steps.set(keyId(name), {
-        from: name,
-        to: { bucket: to.bucket, key: toKey(to.key + name.key.slice(from.key.length)) },
+    for (const { bucket, key } of await listItemKeys(engine, { ...from, folder }))
+      steps.set(keyId({ bucket, key }), {
+        from: { bucket, key },
+        to: { bucket: to.bucket, key: toKey(to.key + key.slice(from.key.length)) },
       });
   }
   const notes = requireSome([...steps.values()]);
@@ -54,14 +56,6 @@ export async function moveSteps(
     steps: isProven ? [...notes, ...attachments] : notes,
     areAttachmentsLeft: !isProven && attachments.length > 0,
   };
-}
-
-/** @throws ApiError `NOT_FOUND` if there is nothing to delete. */
-export async function deletionSteps(engine: Engine, items: readonly DeletionItem[]): Promise<readonly JobStep[]> {
-  const steps = new Map<string, JobStep>();
-  for (const item of items)
-    for (const name of await listKeysToDelete(engine, item)) steps.set(keyId(name), { from: name });
-  return requireSome([...steps.values()]);
 }
 
 export interface BucketPorts extends PropertyPorts {
@@ -91,19 +85,20 @@ export async function prepareBuckets(
   }
 }
 
-async function listKeysToDelete(engine: Engine, { bucket, key, folder }: DeletionItem): Promise<readonly KeyName[]> {
+export async function listItemKeys(engine: Engine, { bucket, key, folder }: DeletionItem): Promise<readonly ItemKey[]> {
   if (folder !== true) return [{ bucket, key }];
-  const names: KeyName[] = [];
+  const names: ItemKey[] = [];
   // Keys in a partition without a reachable owner would stay behind unnoticed.
   const onAway = ({ partial, isGainingCopy }: ListOutcome): void =>
     requireCompleteListing(isGainingCopy ? [] : partial);
   const walk = { bucket, prefix: key, withDeleted: false, acceptsStale: true, requiresAllOwners: false };
-  for await (const found of everyKey(engine, { ...walk, onAway, read: () => Promise.resolve() }))
-    names.push({ bucket, key: found.key });
+  for await (const page of listIndexPages(engine, { ...walk, onAway }))
+    for (const row of page) names.push({ bucket, key: row.key, contentType: row.contentType });
   return names;
 }
 
-function requireSome<Step>(steps: readonly Step[]): readonly Step[] {
+/** @throws ApiError `NOT_FOUND`. */
+export function requireSome<Step>(steps: readonly Step[]): readonly Step[] {
   if (steps.length === 0) throw new ApiError('NOT_FOUND', t.phrase('folderEmpty'));
   return steps;
 }

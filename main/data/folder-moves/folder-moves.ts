@@ -13,6 +13,7 @@ import { hasNoLiveKeys, isKnownEmpty } from '../columns/contents.ts';
 import { covering, hashOfParts, isLive } from '../../base/formats/versions.ts';
 import { numberedMark } from '../moves/record/marks.ts';
 import { isFollowedIn } from '../moves/ports.ts';
+import { FolderDeletions } from './deletions.ts';
 import { Entries, type EntriesInit, type FolderMove } from './entries.ts';
 import { asContext, CARRIED, decodeFolderMoveMarks } from './marks.ts';
 import { FolderRemovals } from './removals.ts';
@@ -27,6 +28,7 @@ const STAYED_MAX = 400;
 
 export class FolderMoves {
   readonly removals: FolderRemovals;
+  readonly deletions: FolderDeletions;
   readonly #init: EntriesInit;
   readonly #entries: Entries;
   readonly #handlers = new Set<() => void>();
@@ -37,6 +39,7 @@ export class FolderMoves {
   private constructor(init: EntriesInit) {
     this.#init = init;
     this.removals = new FolderRemovals(init);
+    this.deletions = new FolderDeletions(init);
     this.#entries = new Entries(init, () => {
       this.#routes = undefined;
       for (const handler of this.#handlers) handler();

@@ -23,6 +23,12 @@ export function removedFolders(engine: Pick<Engine, 'bucketsWithSettings'>): rea
   return markedFolders(engine, false);
 }
 
+/** The version of a removed folder's marker, which each removal raises. `undefined` for any other folder. */
+export function removalVersionOf(engine: Pick<Engine, 'bucketsWithSettings'>, bucket: string): number | undefined {
+  const marker = engine.bucketsWithSettings().find((one) => one.bucket === MARK + bucket);
+  return marker?.settings.sloppy === false ? marker.version : undefined;
+}
+
 function markedFolders(engine: Pick<Engine, 'bucketsWithSettings'>, isKept: boolean): readonly string[] {
   return engine
     .bucketsWithSettings()

@@ -27,7 +27,7 @@ import type { Value } from '../search/texts.ts';
 import { toTableRow } from '../../shared/table/rows.ts';
 import { type RowTitles, titleOfRow } from '../../shared/meaning/rows.ts';
 import { mapLimit } from '../../shared/each-limit.ts';
-import { blankKey, distinctNames, sortedNames, type KnownKey } from '../../shared/links/graph.ts';
+import { blankKey, distinctNames, sortedNames, type KnownKey, type LinkedFile } from '../../shared/links/graph.ts';
 import { type LinkMoves, type Move, redirectsOf, type RelinkSource } from '../../shared/links/plan.ts';
 import type { Rewrite } from '../../shared/links/rewrites.ts';
 import { attemptsOf, exactNamesOf, LinkableRows, rowsMeant, type TitledRow } from '../../shared/links/resolve.ts';
@@ -308,6 +308,28 @@ export class Links {
     const graph = await this.#openGraph('proof', { off });
     const files = await graph.query('attachments', await this.#withTargets(notes, complete), (all) => [notes, all]);
     return { files, isProven: complete && graph.isWhole };
+  }
+
+  /**
+   * Finds those of `files` that a note or record outside `items` links to. Unless `isProven`, notes that could not be
+   * checked may link to the others.
+   * @param isPreview Waits only briefly for the index.
+   */
+  async linkedFromOutside(
+    files: readonly KeyName[],
+    items: readonly DeletionItem[],
+    isPreview: boolean,
+  ): Promise<{ readonly linked: readonly LinkedFile[]; readonly isProven: boolean }> {
+    const { off } = this.#switches;
+    const complete = await this.#search.linkIndex().catchUp(isPreview ? WAIT_MS : MOVE_WAIT_MS);
+    const keys = files.map((file) => ({ ...blankKey(file), isFile: true }));
+    const known = { ...(await this.#withTargets([], true)), keys };
+    const findIn = (graph: RingGraph) => graph.query('linkedFromOutside', known, (all) => [files, items, all]);
+    const proof = await this.#openGraph('proof', { off });
+    const proven = await findIn(proof);
+    // One owner of each partition suffices to find a link.
+    const linked = proof.isPartial ? await findIn(await this.#openGraph('display', { scans: true })) : proven;
+    return { linked, isProven: linked.length === files.length || (complete && proof.isWhole) };
   }
 
   /**

@@ -51,6 +51,7 @@ export function startIndex(workerData: IndexInit, onDamage: () => void): Index {
     planRelink: ask('planRelink'),
     attachments: ask('attachments'),
     linkedFiles: ask('linkedFiles'),
+    linkedFromOutside: ask('linkedFromOutside'),
     tags: ask('tags'),
     changed: ask('changed'),
     rankChanged: ask('rankChanged'),

@@ -19,6 +19,7 @@ import {
   blankKey,
   distinctNames,
   linkedFiles,
+  linkedFromOutside,
   memoized,
   mentionsOf,
   withKnown,
@@ -140,6 +141,7 @@ export class LinkTables {
       planRelink: (moves, known) => planRelinkAfter({ ...graphWith(known), pathsOnly: known.uncovered }, moves),
       attachments: (notes, known) => attachmentsOf(graphWith(known), notes),
       linkedFiles: (files, without, known) => linkedFiles(graphWith(known), files, without),
+      linkedFromOutside: (files, items, known) => linkedFromOutside(graphWith(known), files, items),
     };
   }
 

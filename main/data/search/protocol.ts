@@ -1,6 +1,13 @@
 /** The calls of the index thread. */
-import type { CommentName, KeyName, ResolvedLink, TagCount, WrittenTarget } from '../../contract/index.ts';
-import type { KnownKey } from '../../shared/links/graph.ts';
+import type {
+  CommentName,
+  DeletionItem,
+  KeyName,
+  ResolvedLink,
+  TagCount,
+  WrittenTarget,
+} from '../../contract/index.ts';
+import type { KnownKey, LinkedFile } from '../../shared/links/graph.ts';
 import type { Move, RelinkSource } from '../../shared/links/plan.ts';
 import type { Scanned, ScannedFields } from '../../shared/links/scan.ts';
 import type { LooseQuery } from '../../shared/search/loose.ts';
@@ -161,7 +168,14 @@ export interface Known {
   readonly uncovered?: ReadonlySet<string>;
 }
 
-export type GraphCall = 'resolve' | 'deletedTargets' | 'backlinks' | 'planRelink' | 'attachments' | 'linkedFiles';
+export type GraphCall =
+  | 'resolve'
+  | 'deletedTargets'
+  | 'backlinks'
+  | 'planRelink'
+  | 'attachments'
+  | 'linkedFiles'
+  | 'linkedFromOutside';
 
 /** The names that a call has looked up in `Known.partitioned`. Each name is a bucket and a `titleKey`. */
 export interface Lookups {
@@ -229,6 +243,11 @@ export interface LinkIndexCalls {
   readonly planRelink: (moves: readonly Move[], known: Known) => readonly RelinkSource[];
   readonly attachments: (notes: readonly KeyName[], known: Known) => readonly (readonly KeyName[])[];
   readonly linkedFiles: (files: readonly KeyName[], without: readonly KeyName[], known: Known) => readonly KeyName[];
+  readonly linkedFromOutside: (
+    files: readonly KeyName[],
+    items: readonly DeletionItem[],
+    known: Known,
+  ) => readonly LinkedFile[];
 }
 
 export interface IndexCalls extends LinkIndexCalls {

@@ -71,15 +71,15 @@ export const MIRROR_CALLS = defineCalls<MirrorHost>()({
     handle: (host, params) => host.session.mirrors.release(params.bucket, params.path),
   },
   answerMirror: {
-    params: v.strictObject({ bucket, answer: v.picklist(['delete', 'restore']) }),
+    params: v.strictObject({ bucket, answer: v.picklist(['delete', 'restore', 'share', 'keep']) }),
     http: {
       method: 'POST',
       path: '/v1/buckets/:bucket/mirror/answer',
-      summary: 'Answer the question of a paused mirror',
+      summary: 'Answer the question of a mirror',
       errors: ['NOT_FOUND', 'CHANGED_MEANWHILE'],
       body: withoutPhrases,
     },
-    needs: ({ answer }) => (answer === 'delete' ? 'editor' : 'reader'),
+    needs: ({ answer }) => (answer === 'delete' || answer === 'share' ? 'editor' : 'reader'),
     handle: (host, params) => host.session.mirrors.answer(params.bucket, params.answer),
   },
 });

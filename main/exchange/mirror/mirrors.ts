@@ -144,7 +144,7 @@ export class Mirrors {
   }
 
   async #followMoves(): Promise<void> {
-    const { engine, store } = this.#init;
+    const { engine, store, folderMoves } = this.#init;
     for (const runner of this.#runners.values()) if (this.#haltIfMoved(runner.settings)) await this.#stop(runner);
     for (const [bucket, halted] of this.#halted) {
       // A runner saves changes to its settings.
@@ -156,6 +156,7 @@ export class Mirrors {
       const isRefused = to.bucket !== bucket && (isTaken || engine.bucketSettings(to.bucket).resolution === 'lww');
       if (next !== undefined || to.key !== '' || isRefused) continue;
       const moved = { ...settings, bucket: to.bucket, marks };
+      if (to.bucket !== bucket) moved.settledDeletion = await folderMoves.deletions.latest(to.bucket);
       if (rules.length > 0) await (await import('./runner.ts')).moveLedger(this.#init, settings, moved);
       await this.#run(moved, bucket);
     }
@@ -212,10 +213,12 @@ export class Mirrors {
       throw new ApiError('BAD_REQUEST', t.phrase('lastWriterWins', { bucket }));
   }
 
-  /** The mirror follows none of the moves that are known now. */
+  /** The mirror follows none of the moves and deletions that are known now. */
   async #begin(given: MirrorSettings): Promise<Runner> {
     const { store, folderMoves } = this.#init;
-    const settings = { ...given, marks: folderMoves.routes.marksAt({ bucket: given.bucket, key: '' }) };
+    const { bucket } = given;
+    const settledDeletion = await folderMoves.deletions.latest(bucket);
+    const settings = { ...given, settledDeletion, marks: folderMoves.routes.marksAt({ bucket, key: '' }) };
     await savedSettings(store).put(settings.id, settings);
     return this.#run(settings);
   }

@@ -2,6 +2,7 @@
 import type { IndexEntry, Store } from '../../../p2p/index.ts';
 import type { KeyName, MoveItem } from '../../contract/index.ts';
 import type { Files } from '../../data/files/files.ts';
+import type { FolderDeletion } from '../../data/folder-moves/deletions.ts';
 import type { Marks } from '../../data/folder-moves/routes.ts';
 import type { MovePorts } from '../../data/moves/ports.ts';
 import type { Clock } from '../../base/runtime/clock.ts';
@@ -96,6 +97,8 @@ export interface Team {
   moveFolder(from: KeyName, to: KeyName, keys: ReadonlySet<string>): Promise<readonly string[]>;
   /** Records that a folder itself has gone, after its keys. Returns false if the call must be repeated. */
   recordFolderRemoval(folder: KeyName): Promise<boolean>;
+  /** The latest deletion of a whole bucket that this device knows. */
+  latestDeletion(bucket: string): Promise<FolderDeletion>;
   /** Whether a key has left because this folder, or one above it, was moved or deleted. */
   wentWithFolder(folder: KeyName, departure: Departure): Promise<boolean>;
   /** The fields whose columns are declared as counts. */

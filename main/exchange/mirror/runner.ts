@@ -92,6 +92,7 @@ export class Runner {
       failure: FAILURE,
     });
     scope.onStop(services.engine.onKeyChange(settings.bucket, (key) => this.teamChanged(key)));
+    scope.onStop(services.folderMoves.deletions.onRecord(settings.bucket, () => this.#passes.add()));
     this.#passes.add();
   }
 
@@ -99,7 +100,7 @@ export class Runner {
     const { bucket, dir } = this.settings;
     const { report } = this.#sync;
     const error = this.#error ?? report.error;
-    const state = report.question ? 'paused' : error ? 'failed' : this.#isBusy ? 'syncing' : 'synced';
+    const state = this.#sync.isPaused ? 'paused' : error ? 'failed' : this.#isBusy ? 'syncing' : 'synced';
     return { bucket, dir, state, ...report, ...(error && { error }) };
   }
 

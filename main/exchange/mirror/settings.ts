@@ -24,6 +24,10 @@ const schema = v.object({
   marker: v.string(),
   /** Names a file in the marker folder, which an older copy of `dir` lacks. Absent until the first change. */
   generation: v.optional(v.number()),
+  /** The `FolderDeletion` that came before the mirror, or that the folder has outlived. */
+  settledDeletion: v.optional(v.object({ at: v.optional(v.number()), removal: v.optional(v.number()) })),
+  /** The mirror is paused, because its folder was deleted. */
+  isFolderDeleted: v.optional(v.literal(true)),
   /** The keys that the mirror has deleted lately without asking. `at` is a wall time in ms. */
   deleted: v.pipe(v.array(v.object({ key: v.string(), at: v.number() })), v.readonly()),
 });

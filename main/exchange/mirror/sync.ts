@@ -17,6 +17,7 @@ import { t } from '../../shared/messages/mirror.ts';
 import { cleanUpUnlocked, releaseDatabases } from './databases/cleanup.ts';
 import { withdrawSideFiles } from './databases/delivery.ts';
 import { databasesOf, noteCheckpoints, renewPairs } from './databases/local-changes.ts';
+import { DeletedFolder } from './deleted-folder.ts';
 import { areTooMany, deleteMissing, keysGone, undeleteRecent, unlinkAliases } from './deletions.ts';
 import { KeptOut } from './git-ignore/kept-out.ts';
 import { admitTeamFiles, awaitsGitIgnore, listGitIgnoreProblems, saveKeptOut } from './git-ignore/steps.ts';
@@ -24,6 +25,7 @@ import { MirrorLedger, type Change, type Entry } from './ledger.ts';
 import { compareListing, type Listing } from './listing.ts';
 import { lockedKeys, releaseLocks, retryClosed } from './locks.ts';
 import { isCopyName, baseNameOf, Names, parentPathOf } from './names.ts';
+import { NewFiles } from './new-files.ts';
 import { removeNumbers } from './numbered.ts';
 import { OpenFilesCache } from './open-files/cache.ts';
 import type { Stat, SyncPorts } from './ports.ts';
@@ -58,11 +60,29 @@ export const ASIDE_MS = 30_000;
 const MARKER_POLL_MS = 3_000;
 /** A folder without its marker has no watchers, and is searched for saves this often. */
 const UNMARKED_SCAN_MS = 30_000;
+/** No event reports that a window has removed an empty folder, or has undone that. */
+const EMPTY_POLL_MS = 30_000;
 const EXAMPLES_MAX = 5;
+
+interface Question {
+  readonly reason: MirrorQuestion['reason'];
+  readonly paths: readonly string[];
+}
+
+interface Storing {
+  /** The keys that new and renamed files have taken. */
+  readonly keys: Set<string>;
+  /** The files that may be data despite their temporary names. */
+  readonly data: ReadonlySet<string>;
+  readonly reserved: ReadonlySet<string>;
+  readonly unanswered: string[];
+}
 
 export class Sync {
   readonly #space: Workspace;
   readonly #survey: UnstoredSurvey;
+  readonly #deletedFolder: DeletedFolder;
+  readonly #newFiles: NewFiles;
   #unmarkedScanMs = 0;
   #isHalted = false;
   /** Monotonic time at which each missing file was first missed. */
@@ -74,7 +94,10 @@ export class Sync {
   #needsListing = true;
   #isLoaded = false;
   #mayHaveStaged = true;
-  #question: { readonly reason: MirrorQuestion['reason']; readonly paths: readonly string[] } | undefined;
+  /** The question of a pause. */
+  #question: Question | undefined;
+  /** The new files that wait for an answer, while the others sync. */
+  #unanswered: readonly string[] = [];
   /** The root's stamp when the files of a folder without its marker were last examined. */
   #rootStamp: string | undefined;
   #approved = new Set<string>();
@@ -110,7 +133,9 @@ export class Sync {
       sideKeys: new Map(),
       staged: new Map(),
     };
-    this.#survey = new UnstoredSurvey(this.#space);
+    this.#deletedFolder = new DeletedFolder(this.#space);
+    this.#newFiles = new NewFiles(this.#space);
+    this.#survey = new UnstoredSurvey(this.#space, this.#newFiles);
   }
 
   get settings(): MirrorSettings {
@@ -120,6 +145,10 @@ export class Sync {
   /** Whether the last pass left a change on disk that had not settled. */
   get isSettling(): boolean {
     return this.#isSettling;
+  }
+
+  get isPaused(): boolean {
+    return this.#question !== undefined;
   }
 
   get unstored(): UnstoredFiles {
@@ -144,8 +173,8 @@ export class Sync {
       problems.push({ name: '', ...toMirrorError(new ApiError('QUORUM_UNREACHABLE', t.phrase('listIncomplete'))) });
     for (const problem of listGitIgnoreProblems(this.#space)) problems.push(problem);
     const files = ledger.entries.filter(({ role }) => role !== 'aside');
-    const { reason, paths = [] } = this.#question ?? {};
-    const error = reason === undefined ? summarizeMirrorFailures(this.#space) : undefined;
+    const { reason, paths = [] } = this.#openQuestion() ?? {};
+    const error = this.isPaused ? undefined : summarizeMirrorFailures(this.#space);
     return {
       files: files.length,
       conflicts: files.filter(({ role }) => role === 'copy').length,
@@ -177,6 +206,7 @@ export class Sync {
 
   /** Without a key, the next pass lists the bucket. */
   teamChanged(key?: string): void {
+    this.#deletedFolder.teamChanged();
     if (key === undefined) this.#needsListing = true;
     else {
       this.#space.changed.add(key);
@@ -257,17 +287,22 @@ export class Sync {
     if (this.#needsListing) await this.#list();
     this.#busy = new Set();
     this.#skipped = new Map();
-    const reserved = await this.#handleMissing();
-    if (this.#question !== undefined) return this.#dueMs;
-    await this.#survey.update(this.#isHalted);
-    await this.#storeSaves(reserved);
-    if (await renewPairs(space)) this.#dueMs = 0;
-    await this.#fetchChanges(reserved.size > 0 && this.#isSettling);
-    if (await admitTeamFiles(space)) this.#waitUntil(0);
+    await this.#newFiles.update();
+    if (await this.#pauseIfDeleted()) await this.#fetchChanges(false);
+    else {
+      const reserved = await this.#handleMissing();
+      if (this.#question !== undefined) return this.#dueMs;
+      await this.#survey.update(this.#isHalted);
+      await this.#storeSaves(reserved);
+      if (await renewPairs(space)) this.#dueMs = 0;
+      await this.#fetchChanges(reserved.size > 0 && this.#isSettling);
+      if (await admitTeamFiles(space)) this.#waitUntil(0);
+    }
     this.#dueMs = Math.min(this.#dueMs, await space.folders.reconcile());
     const { isSettling } = this;
     await this.#watchAsides();
     this.#isSettling = isSettling;
+    if (ledger.entries.length === 0) this.#dueMs = Math.min(this.#dueMs, clock.nowMs() + EMPTY_POLL_MS);
     // Saves are also stored from a full or read-only disk. The next pass tries again.
     await advanceMarker(space).catch(() => undefined);
     for (const path of unstored.all.keys()) {
@@ -279,10 +314,20 @@ export class Sync {
 
   /** Applies an answer to the files that the question named. The next pass does the rest. */
   async answer(answer: MirrorAnswer): Promise<void> {
+    const question = this.#openQuestion();
+    if (question?.reason === 'folder-deleted') throw new ApiError('CHANGED_MEANWHILE', t.phrase('folderDeleted'));
+    const isForNewFiles = answer === 'share' || answer === 'keep';
+    if (question === undefined || isForNewFiles !== (question.reason === 'new-files'))
+      throw new ApiError('CHANGED_MEANWHILE', t.phrase('noQuestion'));
+    await (isForNewFiles ? this.#newFiles.answer(answer) : this.#answerMissing(question, answer));
+    this.#unanswered = [];
+    this.diskChanged();
+    this.teamChanged();
+  }
+
+  async #answerMissing({ reason, paths }: Question, answer: 'restore' | 'delete'): Promise<void> {
     const space = this.#space;
     const { disk, ledger } = space;
-    if (this.#question === undefined) throw new ApiError('CHANGED_MEANWHILE', t.phrase('noQuestion'));
-    const { reason, paths } = this.#question;
     const named = new Set(paths);
     const drop: string[] = [];
     let { marker, generation } = ledger.settings;
@@ -307,8 +352,6 @@ export class Sync {
     await ledger.commit({ drop, ended, settings: { ...ledger.settings, marker, generation, deleted: [] } });
     this.#question = undefined;
     this.#approved = answer === 'delete' ? named : new Set();
-    this.diskChanged();
-    this.teamChanged();
   }
 
   /** Forgets the mirror and removes its marker. A replaced file that has an unstored save stays in the marker folder. */
@@ -319,6 +362,7 @@ export class Sync {
     const isHere = await hasMarker(space).catch(() => false);
     if (isHere) await recoverSwaps(space).catch(() => undefined);
     await space.folders.erase();
+    await this.#newFiles.erase();
     await ledger.erase();
     if (!isHere) return;
     try {
@@ -333,7 +377,7 @@ export class Sync {
 
   async #load(): Promise<void> {
     const { ledger, folders, tree } = this.#space;
-    if (!this.#isLoaded) await Promise.all([ledger.load(), folders.load(), tree.keptOut.load()]);
+    if (!this.#isLoaded) await Promise.all([ledger.load(), folders.load(), tree.keptOut.load(), this.#newFiles.load()]);
     this.#isLoaded = true;
   }
 
@@ -365,6 +409,36 @@ export class Sync {
       this.#needsListing = true;
       throw error;
     }
+  }
+
+  #openQuestion(): Question | undefined {
+    const paths = this.#unanswered;
+    return this.#question ?? (paths.length > 0 ? { reason: 'new-files', paths } : undefined);
+  }
+
+  /** Returns true while the folder is deleted. The mirror then stores nothing, and only removes unchanged files. */
+  async #pauseIfDeleted(): Promise<boolean> {
+    const space = this.#space;
+    const { ledger } = space;
+    const wasDeleted = ledger.settings.isFolderDeleted === true;
+    await this.#deletedFolder.update(async (state) => {
+      // The pause ends last, so that a crash neither shares a new file nor deletes the key of a missing one.
+      if (wasDeleted && state.isFolderDeleted === undefined) {
+        space.tree.touch();
+        await space.tree.scan();
+        await this.#handleWithheld();
+        await unlink(space, this.#missing());
+        await this.#newFiles.addUnlinked();
+        await this.#list();
+      }
+      await ledger.commit({ settings: { ...ledger.settings, ...state } });
+    });
+    if (ledger.settings.isFolderDeleted === undefined) return false;
+    this.#question = { reason: 'folder-deleted', paths: [] };
+    this.#unanswered = [];
+    await unlink(space, this.#missing());
+    await this.#deletedFolder.confirmUnchanged();
+    return true;
   }
 
   async #pauseWithoutMarker(): Promise<number> {
@@ -466,24 +540,17 @@ export class Sync {
     const saves: Save[] = [];
     const keys = new Set(ledger.entries.flatMap(({ movesTo }) => movesTo ?? []));
     const data = possibleData(space);
+    const unanswered: string[] = [];
     for (const path of evictedFiles(tree).keys()) this.#skip(path, 'evicted');
     for (const [path, stat] of tree.found) {
       let entry = ledger.at(path);
       if (stat.kind === 'other') this.#skip(path, 'notAFile');
       if (stat.kind !== 'file' || entry?.stamp === stat.stamp) continue;
       if (!reserved.has(path)) entry ??= entryOfReleasedPath(space, path);
-      if (entry === undefined) {
-        const key = this.#newKeyOf(path, keys, data);
-        if (key === undefined) continue;
-        entry = newEntry(path, key);
-        if (reserved.has(path)) continue;
-        if (awaitsGitIgnore(space, path, key)) {
-          this.#waitUntil(0);
-          continue;
-        }
-      }
-      if (await this.#isReady(entry, stat)) saves.push({ entry, stat });
+      entry ??= this.#entryOfNewFile(path, { keys, data, reserved, unanswered });
+      if (entry !== undefined && (await this.#isReady(entry, stat))) saves.push({ entry, stat });
     }
+    this.#unanswered = unanswered;
     for (const group of groupsOf(saves, ({ stat }) => Math.min(stat?.size ?? 0, 8 * VALUE_BYTES_MAX))) {
       signal.throwIfAborted();
       await push(space, group);
@@ -499,6 +566,20 @@ export class Sync {
     );
     if (renames.some(({ path, key }) => ledger.at(path)?.key !== key)) this.#dueMs = 0;
     for (const key of keys) if (ledger.of(key).length === 0) this.#busy.add(key);
+  }
+
+  /** `undefined` if the file is not stored in this pass. */
+  #entryOfNewFile(path: string, { keys, data, reserved, unanswered }: Storing): Entry | undefined {
+    const space = this.#space;
+    const state = this.#newFiles.stateOf(path);
+    if (state === 'kept') return space.tree.rules.isTemporary(path) ? undefined : this.#skip(path, 'kept');
+    // An unanswered file takes its key, so that the team's file of that name waits for the answer too.
+    const key = this.#newKeyOf(path, keys, data);
+    if (key !== undefined && state === 'unanswered') unanswered.push(path);
+    if (key === undefined || state === 'unanswered' || reserved.has(path)) return undefined;
+    if (!awaitsGitIgnore(space, path, key)) return newEntry(path, key);
+    this.#waitUntil(0);
+    return undefined;
   }
 
   /** The key of a file without an entry, which is added to `taken`. `undefined` if the file stays out of the team. */
@@ -651,7 +732,7 @@ export class Sync {
     return undefined;
   }
 
-  #skip(path: string, reason: 'notAFile' | 'strayCopy' | 'evicted' | 'maybeEvicted' | 'temporary'): undefined {
+  #skip(path: string, reason: 'notAFile' | 'strayCopy' | 'evicted' | 'maybeEvicted' | 'temporary' | 'kept'): undefined {
     this.#skipped.set(path, new ApiError('BAD_REQUEST', t.phrase(reason)));
     return undefined;
   }

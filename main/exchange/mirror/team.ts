@@ -10,6 +10,7 @@ import { readSchema } from '../../data/columns/schemas.ts';
 import { listFolderPages } from '../../data/files/local/pages.ts';
 import type { Bulk } from '../../data/bulk/bulk.ts';
 import type { MovePorts } from '../../data/moves/ports.ts';
+import type { FolderDeletions } from '../../data/folder-moves/deletions.ts';
 import type { KnownMoves } from '../../data/folder-moves/folder-moves.ts';
 import type { FolderRemovals } from '../../data/folder-moves/removals.ts';
 import { folderContainsKey } from '../../data/folder-moves/routes.ts';
@@ -19,7 +20,10 @@ import type { LedgerMigration } from './workspace.ts';
 export interface MirrorServices extends LedgerMigration {
   readonly engine: Engine;
   readonly portsOf: (engine: Engine) => MovePorts;
-  readonly folderMoves: KnownMoves & { readonly removals: Pick<FolderRemovals, 'record' | 'includes'> };
+  readonly folderMoves: KnownMoves & {
+    readonly removals: Pick<FolderRemovals, 'record' | 'includes'>;
+    readonly deletions: Pick<FolderDeletions, 'latest' | 'onRecord'>;
+  };
   readonly files: Team['files'];
   readonly jobs: Pick<Bulk, 'startMove' | 'ended'>;
   readonly merge: (name: KeyName) => Promise<unknown>;
@@ -43,6 +47,7 @@ export function createMirrorTeam(services: MirrorServices, signal: AbortSignal):
       return moved ?? [];
     },
     recordFolderRemoval: async (folder) => isReader(engine) || folderMoves.removals.record(folder),
+    latestDeletion: (bucket) => folderMoves.deletions.latest(bucket),
     async wentWithFolder(folder, { key, marks, tombstones }) {
       // A forwarded key leaves after the job has recorded the removal.
       const { rules } = folderMoves.routes.ofKey({ ...folder, key }, marks);

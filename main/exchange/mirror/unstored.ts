@@ -2,6 +2,7 @@
 import { checkSaveSettled } from '../../base/disk/saves.ts';
 import { hashOfChunks } from '../../base/formats/content-hash.ts';
 import { isCopyName } from './names.ts';
+import type { NewFiles } from './new-files.ts';
 import type { Found } from './tree.ts';
 import { isLeftOut, isStored, type Workspace } from './workspace.ts';
 
@@ -16,11 +17,13 @@ export interface UnstoredFiles {
 export class UnstoredSurvey {
   files: UnstoredFiles = { held: [], writing: [] };
   readonly #space: Workspace;
+  readonly #newFiles: Pick<NewFiles, 'stateOf'>;
   /** A halted mirror reads each state of a file only once. */
   readonly #hashes = new WeakMap<Found, string>();
 
-  constructor(space: Workspace) {
+  constructor(space: Workspace, newFiles: Pick<NewFiles, 'stateOf'>) {
     this.#space = space;
+    this.#newFiles = newFiles;
   }
 
   /** An unplugged drive has no saves. */
@@ -58,6 +61,7 @@ export class UnstoredSurvey {
     const space = this.#space;
     const entry = space.ledger.at(path);
     if (entry !== undefined) return !isStored(space, entry);
+    if (this.#newFiles.stateOf(path) !== undefined) return false;
     return !space.tree.rules.isTemporary(path) && !isCopyName(path) && !isLeftOut(space, path);
   }
 

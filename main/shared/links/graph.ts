@@ -1,7 +1,8 @@
 /** Answers questions about the links between keys. The search index implements `Graph`. */
-import type { KeyName } from '../../contract/index.ts';
+import type { DeletionItem, KeyName } from '../../contract/index.ts';
 import { attemptsOf, catalogueOf, folderOf, resolveWrittenTarget, titleKey, type Catalogue } from './resolve.ts';
 import type { Scanned } from './scan.ts';
+import { groupBy } from '../group-by.ts';
 import { keyId } from '../same-key.ts';
 import { namesOfBucket } from '../folder-titles.ts';
 
@@ -135,6 +136,34 @@ export function linkedFiles(graph: Graph, files: readonly KeyName[], without: re
   const links = linksMentioning(graph, entries).filter(({ source }) => !ignored.has(keyId(source)) && !source.isFile);
   const linked = new Set(links.map(({ to }) => keyId(to)));
   return files.filter((file) => linked.has(keyId(file)));
+}
+
+export interface LinkedFile {
+  readonly file: KeyName;
+  readonly note: KeyName;
+}
+
+/**
+ * Returns those of `files` that a note or record outside `items` links to, each with one such note. A note in the file's
+ * own bucket has priority.
+ */
+export function linkedFromOutside(
+  graph: Graph,
+  files: readonly KeyName[],
+  items: readonly DeletionItem[],
+): readonly LinkedFile[] {
+  const keys = new Set(items.map(keyId));
+  const folders = items.filter(({ folder }) => folder === true);
+  const isInside = (name: KeyName): boolean =>
+    keys.has(keyId(name)) || folders.some(({ bucket, key }) => name.bucket === bucket && name.key.startsWith(key));
+  const entries = files.flatMap((name) => graph.entryOf(name) ?? []).filter(({ isFile }) => isFile);
+  const links = linksMentioning(graph, entries).filter(({ source }) => !source.isFile && !isInside(source));
+  const byFile = groupBy(links, ({ to }) => keyId(to));
+  return distinctNames(entries).flatMap((file) => {
+    const notes = sortedNames(byFile.get(keyId(file))?.map(({ source }) => source) ?? []);
+    const note = notes.find(({ bucket }) => bucket === file.bucket) ?? notes[0];
+    return note === undefined ? [] : { file, note };
+  });
 }
 
 function destinationsOf(graph: Graph, source: KeyName): readonly KeyName[] {

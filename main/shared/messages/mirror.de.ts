@@ -12,6 +12,9 @@ export default {
     paused: 'Der Spiegelordner ist pausiert. Prüfen Sie ihn, um die Synchronisierung fortzusetzen.',
     resuming: 'Synchronisierung ausstehend.',
     noQuestion: 'Für diesen Spiegelordner ist keine passende Frage offen. Prüfen Sie seinen aktuellen Status.',
+    folderDeleted:
+      'Dieser Ordner wurde gelöscht. Stellen Sie ihn aus dem Papierkorb wieder her, um die Synchronisierung fortzusetzen, oder beenden Sie das Spiegeln.',
+    kept: 'Sie haben entschieden, diese Datei nicht zu teilen. Um sie zu teilen, tragen Sie ! und ihren Namen in .ringleafignore ein.',
     lastWriterWins:
       '„{ $bucket }“ kann nicht gespiegelt werden, weil dort nur die zuletzt gespeicherte Version bleibt und Änderungen verloren gehen könnten.',
     notAFile: 'Verknüpfungen und Spezialdateien werden übersprungen.',

@@ -10,6 +10,8 @@ export const t = translator('mirroring', {
   paused: 'The mirror is paused. Review it to resume syncing.',
   resuming: 'Waiting to sync.',
   noQuestion: 'This mirror has no matching question to answer. Check its current status.',
+  folderDeleted: 'This folder was deleted. Restore it from the Trash to resume syncing, or stop the mirror.',
+  kept: 'You chose not to share this file. To share it, add ! followed by its name to .ringleafignore.',
   lastWriterWins: 'Can’t mirror “{ $bucket }” because it keeps only the latest save, so changes could be lost.',
   notAFile: 'Links and special files are skipped.',
   strayCopy: 'This is a copy from an earlier conflict. Rename it to add it to the team.',

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Warns on every screen of a mirror that is paused or has failed. */
+  /** Warns on every screen of a mirror that has a question or has failed. */
   import { visibleFolder } from '../../client/folder-names.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import Banner from '../../ui/feedback/Banner.svelte';

@@ -43,6 +43,11 @@
     void change.run(given, () => app.client.answerMirror({ bucket, answer: given }));
   }
 
+  function openTrash(): void {
+    app.overlays.close();
+    app.router.go({ screen: 'trash', bucket });
+  }
+
   async function stop(): Promise<void> {
     await app.client.stopMirror({ bucket });
     app.overlays.close();
@@ -80,11 +85,22 @@
           <p><strong>{title}</strong> {hint}</p>
           {#if question.files > 0}<p class="quiet">{examplesText(question)}</p>{/if}
           <div class="answers button-row">
-            <Button variant="primary" busy={busy === 'restore'} onclick={() => answer('restore')}>
-              {t(question.files > 0 ? 'restore' : 'resume')}
-            </Button>
-            {#if question.files > 0 && !app.isReader}
-              <Button variant="danger" busy={busy === 'delete'} onclick={() => answer('delete')}>{t('delete')}</Button>
+            {#if question.reason === 'folder-deleted'}
+              <Button onclick={openTrash}>{t('openTrash')}</Button>
+            {:else if question.reason === 'new-files'}
+              <Button busy={busy === 'keep'} onclick={() => answer('keep')}>{t('keep')}</Button>
+              {#if !app.isReader}
+                <Button busy={busy === 'share'} onclick={() => answer('share')}>{t('share')}</Button>
+              {/if}
+            {:else}
+              <Button variant="primary" busy={busy === 'restore'} onclick={() => answer('restore')}>
+                {t(question.files > 0 ? 'restore' : 'resume')}
+              </Button>
+              {#if question.files > 0 && !app.isReader}
+                <Button variant="danger" busy={busy === 'delete'} onclick={() => answer('delete')}>
+                  {t('delete')}
+                </Button>
+              {/if}
             {/if}
           </div>
         {/if}

@@ -6,7 +6,7 @@
   import { isOnlyWaiting, mirrorStateText } from './mirror-text.ts';
 
   let { mirror }: { mirror: Mirror } = $props();
-  const isFine = $derived(mirror.state === 'synced' && mirror.problemCount === 0);
+  const isFine = $derived(mirror.state === 'synced' && mirror.problemCount === 0 && mirror.question === undefined);
   const Icon = $derived(
     isFine ? CircleCheck : mirror.state === 'syncing' ? RefreshCw : isOnlyWaiting(mirror) ? Clock : TriangleAlert,
   );

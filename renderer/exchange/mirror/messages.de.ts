@@ -56,8 +56,28 @@ export default {
      *[other] { $count } Dateien fehlen in { $dir }.
     }`,
     manyDeletedHint: 'Die Synchronisierung von „{ $folder }“ pausiert, bis Sie entscheiden, wie es weitergeht.',
-    examples: 'Es fehlen: { $names }',
-    examplesAndMore: 'Es fehlen: { $names } und { $count } weitere',
+    folderDeleted: '„{ $folder }“ wurde gelöscht. Der Spiegelordner ist deshalb pausiert.',
+    folderDeletedHint:
+      'Synchronisierte Dateien werden aus { $dir } entfernt. Was Sie dort speichern, wird nicht geteilt. Die Synchronisierung wird fortgesetzt, wenn der Ordner wiederhergestellt wird.',
+    newFiles: `{ $count ->
+      [one] 1 Datei wurde zu { $dir } hinzugefügt, während „{ $folder }“ gelöscht war.
+     *[other] { $count } Dateien wurden zu { $dir } hinzugefügt, während „{ $folder }“ gelöscht war.
+    }`,
+    newFilesHint: `{ $count ->
+      [one] Sie bleibt auf diesem Computer, solange Sie sie nicht teilen.
+     *[other] Sie bleiben auf diesem Computer, solange Sie sie nicht teilen.
+    }`,
+    examples: `{ $reason ->
+      [new-files] Hinzugefügt: { $names }
+     *[other] Es fehlen: { $names }
+    }`,
+    examplesAndMore: `{ $reason ->
+      [new-files] Hinzugefügt: { $names } und { $count } weitere
+     *[other] Es fehlen: { $names } und { $count } weitere
+    }`,
+    openTrash: 'Papierkorb öffnen',
+    share: 'Mit dem Team teilen',
+    keep: 'Nicht teilen',
     decide: 'Prüfen…',
     restore: 'Dateien wiederherstellen',
     resume: 'Mit diesem Ordner fortfahren',

@@ -53,8 +53,28 @@ export const t = translator('mirrorWindow', {
    *[other] { $count } files are missing from { $dir }.
   }`,
   manyDeletedHint: 'Syncing of “{ $folder }” is paused until you choose what to do.',
-  examples: 'Missing: { $names }',
-  examplesAndMore: 'Missing: { $names } and { $count } more',
+  folderDeleted: '“{ $folder }” was deleted, so its mirror is paused.',
+  folderDeletedHint:
+    'Synced files are removed from { $dir }, and nothing you save there is shared. Syncing will resume if the folder is restored.',
+  newFiles: `{ $count ->
+    [one] 1 file was added to { $dir } while “{ $folder }” was deleted.
+   *[other] { $count } files were added to { $dir } while “{ $folder }” was deleted.
+  }`,
+  newFilesHint: `{ $count ->
+    [one] It stays on this computer unless you share it.
+   *[other] They stay on this computer unless you share them.
+  }`,
+  examples: `{ $reason ->
+    [new-files] Added: { $names }
+   *[other] Missing: { $names }
+  }`,
+  examplesAndMore: `{ $reason ->
+    [new-files] Added: { $names } and { $count } more
+   *[other] Missing: { $names } and { $count } more
+  }`,
+  openTrash: 'Open Trash',
+  share: 'Share with team',
+  keep: 'Don’t share',
   decide: 'Review…',
   restore: 'Restore files',
   resume: 'Continue with this folder',

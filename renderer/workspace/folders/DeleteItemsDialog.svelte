@@ -8,13 +8,14 @@
   import { movableTitleOf, type Movable } from '../../context/movable.ts';
   import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';
   import { countKeys, type KeyCount } from './count-keys.ts';
+  import { findDeletionEffects } from './deletion-effects.ts';
   import { t } from './messages.ts';
 
   interface Props {
     items: readonly Movable[];
   }
   let { items: given }: Props = $props();
-  const { client, moves } = getApp();
+  const { client, moves, isPhone } = getApp();
   const NAMED_MAX = 5;
 
   const items = untrack(() => given);
@@ -25,7 +26,15 @@
   const oneTitle =
     items[0]?.isFolder === true ? t('deleteFolderTitle', { folder: names }) : t('deleteOneTitle', { name: names });
   let counted = $state.raw<KeyCount | null>(null);
-  const count = action(async () => (counted = await countKeys(client, items)));
+  let remarks = $state.raw<readonly string[]>([]);
+  const count = action(async () => {
+    const [all, effects] = await Promise.all([
+      countKeys(client, items),
+      findDeletionEffects({ client, isPhone }, items),
+    ]);
+    remarks = effects.remarks;
+    counted = { ...all, count: Math.max(0, all.count - effects.kept) };
+  });
   const remove = action(() => moves.delete(items));
   void count.run();
 </script>
@@ -46,13 +55,16 @@
   {#if items.length > 1}
     <p>{items.length > NAMED_MAX ? t('namesAndMore', { names, count: items.length - NAMED_MAX }) : names}</p>
   {/if}
-  <p role="status" data-testid="delete-count">
-    {#if counted !== null}
-      {t(counted.isExact ? 'deleteCount' : 'deleteAtLeast', { count: counted.count })}
-    {:else if count.error === null}
-      {t('counting')}
-    {/if}
-  </p>
+  <div role="status">
+    <p data-testid="delete-count">
+      {#if counted !== null}
+        {t(counted.isExact ? 'deleteCount' : 'deleteAtLeast', { count: counted.count })}
+      {:else if count.error === null}
+        {t('counting')}
+      {/if}
+    </p>
+    {#each remarks as remark (remark)}<p>{remark}</p>{/each}
+  </div>
   <LinkingRowsNote items={items.map(({ bucket, key, isFolder }) => ({ bucket, key, folder: isFolder }))} />
 </ConfirmDialog>
 

@@ -141,6 +141,17 @@ export default {
      *[other] { $count } Elemente werden für das ganze Team in den Papierkorb verschoben.
     }`,
     deleteAtLeast: 'Mindestens { $count } Elemente werden für das ganze Team in den Papierkorb verschoben.',
+    deleteKeepsFiles: `{ $count ->
+      [one] 1 Datei wird in einer Notiz oder Zeile an anderer Stelle verwendet und stattdessen in deren Ordner verschoben.
+     *[other] { $count } Dateien werden in Notizen oder Zeilen an anderer Stelle verwendet und stattdessen in deren Ordner verschoben.
+    }`,
+    deleteUnchecked:
+      'Einige Notizen konnten nicht geprüft werden, etwa weil Geräte offline sind. Bilder und Dateien, die nur dort verwendet werden, werden ebenfalls in den Papierkorb verschoben.',
+    deleteFromDisk:
+      'Die Dateien werden auch aus { $dir } und aus den Spiegelordnern Ihres Teams entfernt. Nicht synchronisierte Änderungen bleiben erhalten.',
+    deletePausesMirrors: 'Das Spiegeln pausiert, bis der Ordner wiederhergestellt wird.',
+    deleteMayPauseMirrors:
+      'Falls jemand diesen Ordner spiegelt, werden die synchronisierten Dateien von dem Computer entfernt, und der Spiegelordner pausiert.',
     deleteFolderTitle: '{ $folder } samt Inhalt löschen?',
     namesAndMore: '{ $names } und { $count } weitere',
     delete: 'Löschen',

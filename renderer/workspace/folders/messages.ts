@@ -137,6 +137,17 @@ export const t = translator('folders', {
    *[other] { $count } items will move to the Trash for the whole team.
   }`,
   deleteAtLeast: 'At least { $count } items will move to the Trash for the whole team.',
+  deleteKeepsFiles: `{ $count ->
+    [one] 1 file is used in a note or row elsewhere, and will move to that folder instead.
+   *[other] { $count } files are used in notes or rows elsewhere, and will move to those folders instead.
+  }`,
+  deleteUnchecked:
+    'Some notes couldn’t be checked, for example because devices are offline. Images and files that only those notes use will move to the Trash too.',
+  deleteFromDisk:
+    'The files will also be removed from { $dir } and from your teammates’ mirrors, except for unsynced changes.',
+  deletePausesMirrors: 'Mirroring will pause until the folder is restored.',
+  deleteMayPauseMirrors:
+    'If anyone mirrors this folder, its synced files will be removed from their computer and the mirror will pause.',
   deleteFolderTitle: 'Delete { $folder } and its contents?',
   namesAndMore: '{ $names } and { $count } more',
   delete: 'Delete',

@@ -310,7 +310,7 @@ export const FEATURES: Readonly<Record<string, (use: Use) => Promise<void>>> = {
 export const UNMARKED_CALLS: Readonly<Record<string, string>> = {
   'only read': `rows summaries copies followRecord madeFolders everywhere fillDefaults rowTitles schema declaredTables
     localExpiry history restoreChanges trashBuckets readFile linkFile fileText compareWorkbooks previewSheet
-    resolveIds linkingRows resolveLinks
+    resolveIds linkingRows previewDeletion resolveLinks
     readInvite removalRisk commandLine sayMerging unsyncedChanges`,
   'stop or remove what another call has started': `removeExpiry stopJob stopMirror stopExport stopBackups
     stopFolderExport stopFileImport stopTeamCopy withdrawInvite discardKept removeTeam removePhone removePhoneTls

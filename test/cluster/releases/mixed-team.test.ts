@@ -3,10 +3,10 @@
 /** A team of real members, half of which run 0.10. Each step runs in both directions. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
-import { cp, rename } from 'node:fs/promises';
+import { cp, readdir, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import type { BatchResult, CommentThread } from '../../../main/contract/index.ts';
+import type { BatchResult, CommentThread, Mirror } from '../../../main/contract/index.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { provideRelease } from '../../provide/release.ts';
 import {
@@ -81,6 +81,30 @@ async function commentAndMove(writer: RunningMember, mover: RunningMember, key: 
     });
 }
 
+/** A member deletes a folder with a used image. Another mirrors it, and a member of 0.10 restores it. */
+async function deleteMirrored(deleter: RunningMember, mirroring: RunningMember, old: RunningMember, dir: string) {
+  const write = (path: string, type: string, body: string) =>
+    writeToAll(old, path, { body, headers: { 'content-type': type } });
+  const reason = async () => {
+    const { mirrors }: { mirrors: Mirror[] } = await send(mirroring, 'GET', '/v1/mirrors');
+    return mirrors[0]?.question?.reason;
+  };
+  await send(old, 'PUT', '/v1/buckets/plans', { n: 'all', w: 2, merging: 'auto' });
+  await write('/v1/buckets/plans/keys/Roof.md', 'text/markdown', 'Roof');
+  await write('/v1/buckets/plans/keys/roof.png', 'image/png', 'image');
+  await write(`${NOTES}/Offer.md`, 'text/markdown', '![](/plans/roof.png)');
+  await send(mirroring, 'PUT', '/v1/buckets/plans/mirror', { dir });
+  await send(deleter, 'POST', '/v1/deletions', { items: [{ bucket: 'plans', key: '', folder: true }] });
+  await soon(async () =>
+    assert.deepEqual([await reason(), await readdir(dir)], ['folder-deleted', ['.ringleaf-mirror']]),
+  );
+  await soon(async () => assert.equal((await old.ask('GET', `${NOTES}/roof.png`)).text, 'image'));
+  await writeFile(join(dir, 'Private.md'), 'private');
+  await send(old, 'POST', '/v1/buckets/plans/keys/Roof.md/undelete');
+  await soon(async () => assert.equal(await reason(), 'new-files'));
+  assert.equal((await old.ask('GET', '/v1/buckets/plans/keys/Private.md')).status, 404);
+}
+
 test('MB-198 QP-128 members of this release and of 0.10 work as one team', TIMEOUT, async (t) => {
   const dir = await temporaryDir();
   const released = join(await provideRelease('e0e8b4878'), 'main/ringleaf.js');
@@ -143,6 +167,7 @@ test('MB-198 QP-128 members of this release and of 0.10 work as one team', TIMEO
     await commentAndMove(at(one), at(other), `${one}.bin`);
     await send(at(one), 'POST', '/v1/repair');
   }
+  await deleteMirrored(at('new1'), at('new2'), at('old1'), join(dir, 'mirror'));
   for (const [name, member] of running) {
     const { text } = await member.ask('GET', '/metrics');
     assert.match(text, /^ringleaf_events_total\{.*kind="liveness"/m, name);

@@ -1,5 +1,9 @@
 /** Lists of steps that show the outcome of an operation. They run with seed 1. */
 export const EXAMPLES: Readonly<Record<string, string>> = {
+  'a deleted folder pauses its mirror, and its picture moves to a note elsewhere':
+    '4 ada create shop/N4.md; 5 ada attach t4; 6 ada create office/N6.md; 7 ada link t6 t5; 8 ben mirror shop; 9 ada delete-folder shop/ crash=2',
+  'the undo of a folder’s deletion takes its picture back, and resumes its mirror':
+    '4 ada create shop/N4.md; 5 ada attach t4; 6 ada create office/N6.md; 7 ada link t6 t5; 8 ben mirror shop; 9 ada delete-folder shop/; 10 ada undo 9',
   'an edit during catching up follows a move':
     '4 ada create shop/N4.md; 5 ben separate; 6 ada move t4 shop/A.md; 7 ben catch-up t4 edit 2',
   'a rename during catching up keeps the edit that arrives':

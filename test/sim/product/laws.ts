@@ -325,9 +325,15 @@ export const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | 
       if (stranding !== undefined && mirror?.state === 'failed') continue;
       // It halts in the same way if it has followed a losing rival of that move before the winner arrived.
       if (intoSubfolder(started.bucket) !== undefined && mirror?.error?.code === 'CHANGED_MEANWHILE') continue;
-      if (mirror?.state !== 'synced')
-        yield `the mirror of ${device.name} is ${mirror?.state}: ${mirror?.error?.message}`;
       const items = view.filter(({ place }) => nameOf(place).bucket === mirror?.bucket);
+      const deletions = model.folderDeletions.filter(({ folder }) => folder === `${mirror?.bucket}/`);
+      const isPaused = mirror?.question?.reason === 'folder-deleted';
+      if (isPaused ? deletions.length === 0 || items.length > 0 : mirror?.state !== 'synced')
+        yield `the mirror of ${device.name} is ${mirror?.state}: ${mirror?.error?.message}`;
+      const events = [...model.things.values(), model.folderMoves].flat();
+      const isLast = (one: Moment) => [started, ...events].every((event) => event.step === one.step || saw(one, event));
+      if (!isPaused && items.length === 0 && model.folderMoves.length === 0 && deletions.some(isLast))
+        yield `the mirror of ${device.name} runs on in a deleted folder`;
       // A stranded mirror misses the deletions that are collected meanwhile. It keeps their files, and reports each.
       const hasMissed = stranding !== undefined && stranding.step < model.expiredAt;
       demandFiles('mirrors', started.dir, items, hasMissed ? mirror?.problems.map(({ name }) => name) : []);

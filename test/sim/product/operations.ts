@@ -19,11 +19,13 @@ import { drawCompanions, startWithOwner } from './partitioned.ts';
 import { PEOPLE_OPERATIONS } from './people.ts';
 import { type Person, skip } from './person.ts';
 import {
+  afterDeletion,
   afterRestoreToTime,
   afterUndelete,
   afterUndo,
   hasLeft,
   isAttached,
+  placesAfterDeletion,
   placesAfterMove,
   placesAfterUndo,
 } from './predictions.ts';
@@ -629,7 +631,10 @@ async function remove(person: Person, place: string): Promise<void> {
     await person.finish(await person.startOnFolder(start));
     person.model.folderDeletions.push({ ...person.now, folder: place });
   } else await person.api.deleteRecord(nameOf(place));
-  person.view = await person.review((thing) => (itemOf(items, thing) ? [undefined] : undefined));
+  person.view = await person.review(
+    (thing, item) => (item && itemOf(items, thing) ? afterDeletion(person, place, item) : undefined),
+    { places: (_, item) => placesAfterDeletion(person, place, item) },
+  );
 }
 
 async function restore(person: Person, step: number, bringBack: boolean): Promise<void> {

@@ -29,6 +29,29 @@ export function placesAfterMove(person: Person, item: Item, from: string, to: st
   return [place, folderOf(to) + place.slice(folderOf(from).length)];
 }
 
+/** The places to which the deletion of a folder may take one of its pictures: beside each note elsewhere that shows it. */
+export function placesAfterDeletion(person: Person, folder: string, item: Item | undefined): string[] | undefined {
+  if (item === undefined || !folder.endsWith('/') || !item.place.startsWith(folder)) return undefined;
+  const notes = person.view.filter((note) => !note.place.startsWith(folder) && isAttached(person, item.thing, [note]));
+  const name = item.place.slice(folderOf(item.place).length);
+  const places = notes.flatMap(({ place }) => [name, name.replace('.', ' 2.')].map((one) => folderOf(place) + one));
+  return places.length === 0 ? undefined : places;
+}
+
+/** The deletion of a folder keeps a picture that a note elsewhere shows, unless work done apart has broken the link. */
+export function afterDeletion(person: Person, folder: string, item: Item): Allowed {
+  const { model, now, world } = person;
+  if (placesAfterDeletion(person, folder, item) === undefined) return [undefined];
+  const moves = [...model.folderMoves, ...model.events(item.thing, 'move')];
+  const isLinked = (note: Item): boolean =>
+    !note.place.startsWith(folder) &&
+    isAttached(person, item.thing, [note]) &&
+    model.isSequential(note.thing, now) &&
+    model.events(note.thing).every((one) => !moves.some((move) => areConcurrent(one, move)));
+  const isCertain = world.isWhole && model.torn.size === 0 && model.isSequential(item.thing, now);
+  return isCertain && person.view.some(isLinked) ? [item.content] : [item.content, undefined];
+}
+
 /** An undo takes back each thing that is still where the job put it, if its former place is free. */
 export function placesAfterUndo(
   person: Person,

@@ -3,7 +3,7 @@ import type { Job } from '../../../main/contract/index.ts';
 import { demand } from '../checkers/violation.ts';
 import type { Operation } from './operation.ts';
 import { type Person, skip } from './person.ts';
-import { placesAfterMove } from './predictions.ts';
+import { placesAfterDeletion, placesAfterMove } from './predictions.ts';
 import { itemOf, nameOf, type View } from './view.ts';
 
 export const STOPPING_OPERATIONS: Readonly<Record<string, Operation>> = {
@@ -35,8 +35,9 @@ export const STOPPING_OPERATIONS: Readonly<Record<string, Operation>> = {
       if (items.length === 0) skip();
       const start = person.api.startDeletion({ items: [{ ...nameOf(folder), folder: true }] });
       const job = await stop(person, start, Number(writes));
-      const view = await person.review((thing, item) =>
-        itemOf(items, thing) ? [item?.content, undefined] : undefined,
+      const view = await person.review(
+        (thing, item) => (itemOf(items, thing) ? [item?.content, undefined] : undefined),
+        { places: (_, item) => item && [item.place, ...(placesAfterDeletion(person, folder, item) ?? [])] },
       );
       demandReported(job, items, view);
       if (job.state === 'done') person.model.folderDeletions.push({ ...person.now, folder });
@@ -52,9 +53,9 @@ async function stop(person: Person, start: Promise<Job>, writes: number): Promis
 }
 
 /** The job counts the keys that it has changed, and is `done` only if it has changed all. */
-function demandReported({ state, done }: Job, items: View, view: View): void {
+function demandReported({ state, done, kept = 0 }: Job, items: View, view: View): void {
   const changed = items.filter(({ thing, place }) => itemOf(view, thing)?.place !== place);
   const { size } = new Set(changed.map(({ place }) => place));
-  const isRight = done === size && (state === 'stopped' || changed.length === items.length);
+  const isRight = done + kept === size && (state === 'stopped' || changed.length === items.length);
   demand(isRight, 'effect', () => `the job is ${state} after ${done} keys, but has changed ${size}`);
 }

@@ -23,7 +23,7 @@ function teamOf(members: Record<string, Member> = {}) {
       if (command.kind === 'import-bucket') markers.push(command.bucket);
       return { kind: 'bucket-imported', isTaken: true };
     },
-    bucketsWithSettings: () => markers.map((bucket) => ({ bucket, settings: DEFAULT_SETTINGS })),
+    bucketsWithSettings: () => markers.map((bucket) => ({ bucket, version: 1, settings: DEFAULT_SETTINGS })),
     members: () =>
       Object.entries(members).map(
         ([member, { status = 'up', ...snapshot }]) =>

@@ -40,6 +40,7 @@ const ON_COMPUTERS = [
   'linkFile',
   'localCopies',
   'localFiles',
+  'mirrors',
   'nextExport',
   'openDoor',
   'setBucket',

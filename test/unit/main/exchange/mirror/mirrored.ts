@@ -221,6 +221,7 @@ export class Mirrored {
         step('after move', '');
         return moved;
       },
+      latestDeletion: () => Promise.resolve({}),
       recordFolderRemoval: around('record', async ({ key }) => Boolean(this.removedByAda.add(key))),
       wentWithFolder: async ({ key }) => [...this.removedByBen].some((prefix) => key.startsWith(prefix)),
       readCountFields: () => Promise.resolve([]),

@@ -46,6 +46,7 @@ async function mirrored(t: TestContext, bucket: string) {
         routes: new Routes([]),
         onChange: () => () => undefined,
         removals: { record: () => assert.fail(), includes: () => assert.fail() },
+        deletions: { latest: () => Promise.resolve({}), onRecord: () => () => undefined },
       },
       portsOf: (engine) => movePortsOf(openKeys(engine)),
       ownership: { ownsAll: () => true, follow: () => undefined },

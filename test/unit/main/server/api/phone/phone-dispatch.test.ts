@@ -102,6 +102,7 @@ test('a phone can make only the calls declared for phones', async () => {
     'patch',
     'people',
     'placement',
+    'previewDeletion',
     'previewSheet',
     'put',
     'putFile',
