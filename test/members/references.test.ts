@@ -313,7 +313,7 @@ test('a record returns to its exported key if another file needs the key of its 
 });
 
 // @tier ci
-test('an export spares the successor of a collected record only if it names its records', TIMEOUT, async (t) => {
+test('an export spares the successor of a collected record', TIMEOUT, async (t) => {
   const { team, ada } = await formTeam(t, ['ada']);
   await ada.call('beginBucket', { bucket });
   await ada.call('setBucket', { bucket, historyDays: 1 });
@@ -330,15 +330,12 @@ test('an export spares the successor of a collected record only if it names its 
   await importFiles(ada, dir);
   assert.equal(await textOf(ada, 'A.md'), 'new');
 
-  // Release 0.4 wrote neither field, so its unchanged file looks like an edited export of the successor.
+  // Release 0.4 wrote neither field, so its unchanged file is a conflict with the successor.
   const path = join(dir, '.ringleaf-export.json');
   const released: unknown = JSON.parse(readFileSync(path, 'utf8'), (field, value: unknown) =>
     field === 'team' || field === 'exported' ? undefined : value,
   );
   writeFileSync(path, JSON.stringify(released));
-  const job = await importFiles(ada, dir);
-  assert.equal(await textOf(ada, 'A.md'), 'old');
-  await ada.call('undoJob', job);
-  await finish(ada, job);
+  await assert.rejects(importFiles(ada, dir), /KEY_EXISTS/);
   assert.equal(await textOf(ada, 'A.md'), 'new');
 });
