@@ -40,7 +40,7 @@ export class MirrorPauses {
         question === undefined
           ? state === 'syncing' && this.#reported.includes(bucket)
           : // A missing folder without any of its files may be an unplugged drive, which resumes automatically.
-            question.reason !== 'folder-missing' || question.files < files,
+            state === 'paused' && (question.reason !== 'folder-missing' || question.files < files),
       )
       .map(({ bucket }) => bucket);
   }
