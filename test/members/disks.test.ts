@@ -267,7 +267,7 @@ test('a file that returns to a mirror soon, or with the same content, is the sam
 
 for (const change of ['taking', 'stocktaking'] as const)
   // @tier ci
-  test(`a save that may not have seen a ${change} asks about the count, and keeps its edit`, TIMEOUT, async (t) => {
+  test(`a save that may not have seen a ${change} is a conflict, and keeps its number`, TIMEOUT, async (t) => {
     const { team, ben, file, sync, expect, expectFiles } = await setUp(t);
     await sync();
     if (change === 'stocktaking')
@@ -279,15 +279,17 @@ for (const change of ['taking', 'stocktaking'] as const)
     writeFileSync(file, record(100, 'oiled'));
     await sync();
     await team.pass(10_000);
-    await expect({ [KEY]: [record(100, 'oiled'), record(70, 'oiled')] });
-    await expectFiles({ [KEY]: record(100, 'oiled'), copy: record(70, 'oiled') });
+    await expect({ [KEY]: [record(100, 'oiled'), record(70, 'dry')] });
+    await expectFiles({ [KEY]: record(100, 'oiled'), copy: record(70, 'dry') });
+    await take(ben, 5);
+    await expectFiles({ [KEY]: record(95, 'oiled'), copy: record(65, 'dry') });
     rmSync(file);
-    await expectFiles({ [KEY]: record(70, 'oiled') });
-    await expect({ [KEY]: [record(70, 'oiled')] });
+    await expectFiles({ [KEY]: record(65, 'dry') });
+    await expect({ [KEY]: [record(65, 'dry')] });
   });
 
 // @tier full
-test('a mirror asks nothing about a number that is no count, or a count that a save has shown', TIMEOUT, async (t) => {
+test('a mirror asks nothing about a count that a save has shown', TIMEOUT, async (t) => {
   const { ben, file, sync, expect, expectFiles } = await setUp(t);
   const saveFile = async (text: string): Promise<void> => {
     writeFileSync(file, text);
@@ -295,10 +297,7 @@ test('a mirror asks nothing about a number that is no count, or a count that a s
     await expect({ [KEY]: [text] });
   };
   await sync();
-  await save(ben, record(90));
-  await expectFiles({ [KEY]: record(90) });
-  await saveFile(record(80));
-  await take(ben, 10);
+  await take(ben, 30);
   await expectFiles({ [KEY]: record(70) });
   await saveFile(record(70, 'oiled'));
   await saveFile(record(65, 'oiled'));

@@ -2,6 +2,7 @@
 /**
  * A data folder of release 0.8.0 and its mirrored folder. `Plan.md` is in conflict, the mirror has changed the count in
  * `Bolts.json` from 10 to 7, `Deleted.md` was deleted on the disk, and `Old name.md` was renamed in the team.
+ * In the data folder of 0.10.0, the mirror has changed the counts in `Bolts.json` and `Nuts.json` from 10 to 7.
  */
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
@@ -9,7 +10,7 @@ import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import { savedValueOrUndefined } from '../../main/base/runtime/saved.ts';
 import { MirrorLedger } from '../../main/exchange/mirror/ledger.ts';
-import { savedSettings } from '../../main/exchange/mirror/settings.ts';
+import { MIRROR_FORMAT, savedSettings } from '../../main/exchange/mirror/settings.ts';
 import { TIMEOUT } from '../patience.ts';
 import { relocateMirror } from '../relocate-mirror.ts';
 import { unpackTeam } from './released-devices.ts';
@@ -28,8 +29,8 @@ const FILES = {
 };
 
 /** @param changes Files that are saved, or with `null` deleted, before the upgraded member starts. */
-async function upgrade(t: TestContext, changes: Readonly<Record<string, string | null>> = {}) {
-  const team = await unpackTeam(t, 'mirror-3da84f3d', ['ada']);
+async function upgrade(t: TestContext, changes: Readonly<Record<string, string | null>> = {}, commit = '3da84f3d') {
+  const team = await unpackTeam(t, `mirror-${commit}`, ['ada']);
   const dir = realpathSync.native(join(team.dir, 'Shop'));
   await relocateMirror(join(team.dir, 'ada'), dir);
   for (const [name, text] of Object.entries(changes))
@@ -95,4 +96,14 @@ test('a file that was deleted in 0.8 returns as the same record', TIMEOUT, async
     comments.map(({ text }) => text),
     ['Keep this'],
   );
+});
+
+test('a mirror of 0.10 resumes, and still knows the counts that it has changed', TIMEOUT, async (t) => {
+  const saves = { 'Bolts.json': '{"n":10,"note":"oiled"}', 'Nuts.json': '{"n":7,"note":"dry"}', 'Plan.md': 'Plan 2' };
+  const { ada, stores } = await upgrade(t, saves, 'e0e8b487');
+  await stores('Bolts.json', [saves['Bolts.json'], '{"n":7,"note":""}']);
+  await stores('Nuts.json', [saves['Nuts.json']]);
+  await stores('Plan.md', [saves['Plan.md']]);
+  const [row = assert.fail()] = (await savedSettings(ada.store).all()).values();
+  assert.equal(savedValueOrUndefined(row)?.format, MIRROR_FORMAT);
 });

@@ -53,9 +53,12 @@ export async function afterMove(
   return { name, past: unionOf([arrival, source, await marksFor(ports, name, arrival, record)]) };
 }
 
-/** The marks of a save that continues the record of `context`, but none of its versions. */
+/**
+ * The marks of a save that continues the record of `context`, but none of its versions. They include the movements, which
+ * would otherwise be applied to the saved counts once more.
+ */
 export function marksWithoutBase(context: CausalContext): CausalContext {
-  return union(difference(identityMarks(context), carriedMarksIn(context)), UNKNOWN_BASE);
+  return union(difference(context, union(withoutMarks(context), carriedMarksIn(context))), UNKNOWN_BASE);
 }
 
 /** The marks that let a merge find the file's base version, which is stored at an earlier key. */

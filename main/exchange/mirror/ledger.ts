@@ -35,8 +35,8 @@ const ENTRY = v.object({
   pending: v.optional(v.object({ writeId: v.string(), hash: v.string() })),
   /** The file was renamed, and its key has yet to follow. */
   movesTo: v.optional(v.string()),
-  /** The numbers that the mirror has changed in the file since its last save, each as a field and its JSON. */
-  newNumbers: v.optional(v.array(v.tuple([v.string(), v.string()]))),
+  /** The texts that the file has shown since its last save. See `shown-versions.ts`. */
+  shown: v.optional(v.string()),
   /** Another record had this path, and the file has not been saved since. See `reused-paths.ts`. */
   hasReusedPath: v.optional(v.literal(true)),
   /** The mirror has written the file, and no program has changed it since. */
@@ -57,7 +57,7 @@ const ENTRY = v.object({
 
 /** The last file of a path that is no longer linked. `past` is its whole context, and `at` a wall time in ms. */
 const GONE = v.object({
-  ...v.pick(ENTRY, ['path', 'key', 'hash', 'past', 'hasDeparted']).entries,
+  ...v.pick(ENTRY, ['path', 'key', 'hash', 'past', 'hasDeparted', 'shown']).entries,
   at: v.number(),
   /** The file was renamed, and then had this key. */
   movedTo: v.optional(v.string()),

@@ -14,8 +14,8 @@ import type { Entry } from './ledger.ts';
 import { findUse, requireUnused } from './locks.ts';
 import { copyPathOf, type Names } from './names.ts';
 import { isElsewhere, movedEntry, locateEntryRecord, stayingEntry } from './records.ts';
-import { computeNewNumbers } from './stale-counts.ts';
-import { perform, stageMirrorFile } from './swaps.ts';
+import { addShown, readText } from './shown-versions.ts';
+import { perform, stagedPathOf, stageMirrorFile } from './swaps.ts';
 import { contentSizeAndType, isBehind, isVersion, mirrorFileOriginOf, contextReplacedBySave } from './versions.ts';
 import { withAllAdditions, type Version } from './versions.ts';
 import type { Plan, Staged, Workspace } from './workspace.ts';
@@ -148,8 +148,8 @@ async function planFiles(
       at === 0 ? mainPath : names().claimPath(copyPathOf(mainPath, space.team.writerOf(first.writtenBy), base));
     if (space.tree.rules.ignores(path)) continue;
     await requireUnused(space, path);
-    const newNumbers = at === 0 ? await computeNewNumbers(space, entries, first) : undefined;
-    plan.swaps.push(await stageMirrorFile(space, first, { ...origin, key, path, role, newNumbers }, old));
+    const swap = await stageMirrorFile(space, first, { ...origin, key, path, role }, old);
+    plan.swaps.push(await withShown(space, swap, main ?? entries[0]));
   }
   for (const old of unused) plan.swaps.push({ name: space.newId(), old });
   return plan;
@@ -167,6 +167,21 @@ async function planFiles(
 }
 
 /**
+ * Lets a staged file remember the texts that an editor may have loaded before it.
+ * @param earlier The key's main file, or a conflict copy if the user has deleted that file.
+ */
+async function withShown(space: Workspace, swap: Staged, earlier: Entry | undefined): Promise<Staged> {
+  const { disk, ledger } = space;
+  const { next } = swap;
+  if (next === undefined) return swap;
+  const shown = (earlier ?? ledger.goneFrom(next.path))?.shown;
+  if (earlier === undefined && shown === undefined) return swap;
+  const text = await readText(disk, { path: stagedPathOf(space, swap), size: next.size });
+  if (text === undefined) return swap;
+  return { ...swap, next: { ...next, shown: addShown(shown, earlier && (await readText(disk, earlier)), text) } };
+}
+
+/**
  * Removes a file, or renames it if its record has moved within the bucket. A file in use keeps its path and takes the new
  * key, so that its saves reach the record.
  */
@@ -178,7 +193,9 @@ async function planLeaving(space: Workspace, old: Entry, pulling: Pulling, plan:
   const moved = canFollow ? await movedEntry(space, old, found) : undefined;
   const isInUse = moved !== undefined && (await findUse(space, old.path)) !== undefined;
   if (moved === undefined || space.ledger.of(moved.key).length > 0 || pulling.busy.has(moved.key)) {
-    plan.swaps.push({ name: space.newId(), old: { ...old, ...(hasDeparted(found) && { hasDeparted: true }) } });
+    await requireUnused(space, old.path);
+    const shown = addShown(old.shown, await readText(space.disk, old));
+    plan.swaps.push({ name: space.newId(), old: { ...old, shown, ...(hasDeparted(found) && { hasDeparted: true }) } });
   } else if (isInUse || old.movedFrom === moved.key) {
     plan.kept.push(stayingEntry(old, moved));
     fetchLater(space, moved.key, pulling);

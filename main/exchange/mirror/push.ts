@@ -31,7 +31,7 @@ import { findUse, withStaleLocks } from './locks.ts';
 import type { Stat } from './ports.ts';
 import { departedError } from './problems.ts';
 import { marksOfReturn, locateEntryRecord, movedEntry, stayingEntry, unlinked } from './records.ts';
-import { withCurrentCounts } from './stale-counts.ts';
+import { isStaleSave } from './stale-saves.ts';
 import { encodePast, contentSizeAndType, fileMatchesVersion, isBehind, isVersion } from './versions.ts';
 import { hasUnseenAddition, mirrorFileOriginOf, pastOf, contextReplacedBySave, type Version } from './versions.ts';
 import type { Workspace } from './workspace.ts';
@@ -46,8 +46,7 @@ export interface Save {
 interface ReadSave {
   readonly file: Entry;
   readonly stat: Stat;
-  /** `undefined` for a large file, whose `stored` value is its manifest. */
-  readonly bytes: Buffer | undefined;
+  /** For a large file, the value is its manifest. */
   readonly stored: { readonly value: Uint8Array; readonly contentType: string };
   readonly read: ReadOutcome | undefined;
   /** The siblings with the file's content. */
@@ -64,8 +63,6 @@ interface Write {
     readonly past: CausalContext;
     readonly writeId: string;
   };
-  /** A value that is written as a sibling of `put`, for the user to choose. */
-  readonly alternative?: Uint8Array;
   /** The entry after the write, apart from its context. `undefined` for a deletion. */
   readonly next: Entry | undefined;
 }
@@ -108,11 +105,9 @@ export async function push(space: Workspace, saves: readonly Save[]): Promise<vo
   }));
   await ledger.commit(...changes, { set: pending });
   const written = await Promise.all(
-    writes.map(async ({ entry, put, alternative, next }): Promise<Change> => {
+    writes.map(async ({ entry, put, next }): Promise<Change> => {
       const { path, key } = entry;
       try {
-        if (alternative !== undefined)
-          await team.moves.keys.write({ bucket, key, ...put, value: alternative, writeId: `${put.writeId}-2` });
         const context = await team.moves.keys.write({ bucket, key, ...put });
         unstored.delete(path);
         return next === undefined ? unlinked(space, entry) : { set: [{ ...next, context }] };
@@ -149,7 +144,7 @@ export async function recoverWrites(space: Workspace): Promise<void> {
             ...origin,
             ...contentSizeAndType(version),
             stamp: '',
-            newNumbers: undefined,
+            shown: shownAfterSave(entry),
             isFetched: undefined,
           },
         ],
@@ -184,7 +179,7 @@ async function prepare(space: Workspace, given: Entry, stat: Stat): Promise<Writ
     size,
     contentType,
     listed: undefined,
-    newNumbers: undefined,
+    shown: shownAfterSave(entry),
     hasReusedPath: undefined,
     isFetched: undefined,
     checkpoint: undefined,
@@ -198,7 +193,7 @@ async function prepare(space: Workspace, given: Entry, stat: Stat): Promise<Writ
   // As a new file, the save becomes a sibling. An empty hash means that the user has resolved a conflict.
   if (entry.hasReusedPath && entry.hash !== '') return prepare(space, { ...newEntry(path, key), contentType }, stat);
   const same = await siblingsHeldBy(space, file, read);
-  if (hasUnknownBase(entry, hash, same)) return prepareSibling(space, entry, stat);
+  if (hasUnknownBase(entry, hash, bytes, same)) return prepareSibling(space, entry, stat);
   const dropped = droppedBy(bucket, entry, same, read);
   if (read !== undefined && same[0] !== undefined && dropped.length === 0 && !isBehind(bucket, entry, read))
     return (await hasChanged())
@@ -219,20 +214,17 @@ async function prepare(space: Workspace, given: Entry, stat: Stat): Promise<Writ
     await hasChanged();
     return {};
   }
-  return planWrite(space, entry, { file, stat, bytes, stored, read, same, marks });
+  return planWrite(space, entry, { file, stat, stored, read, same, marks });
 }
 
-async function planWrite(space: Workspace, entry: Entry, save: ReadSave): Promise<Write> {
-  const { file, stat, bytes, stored, read, same, marks } = save;
-  const alternative = await withCurrentCounts(space, entry, bytes);
+function planWrite(space: Workspace, entry: Entry, save: ReadSave): Write {
+  const { file, stat, stored, read, same, marks } = save;
   const replaced = alsoReplaced(entry, read);
   // An unchanged file that joins its deleted key again must not pass for a retry of its first write.
   const origin = entry.base === '' && replaced.upper.size > 0 ? { ...entry, past: encodePast(replaced) } : entry;
   const writeId = writeIdOf(space, origin, stat.stamp, stored.value);
   const put = { ...stored, context: entry.context, past: union(pastOf(entry), covering(same)) };
   const next = { ...file, past: undefined, base: hashOfBytes(stored.value) };
-  if (alternative !== undefined)
-    return { entry, put: { ...put, writeId: createWriteId('apart', writeId) }, alternative, next };
   const past = unionOf([put.past, replaced, marks]);
   const fullId = isFirstUpload(entry, read)
     ? withDate(space, stat, writeId)
@@ -250,10 +242,17 @@ async function followMove(space: Workspace, entry: Entry, read?: ReadOutcome): P
   return moved !== undefined && space.ledger.of(moved.key).length === 0 ? stayingEntry(entry, moved) : undefined;
 }
 
-/** An unchanged file that is written again, as after the deletion of a conflict copy, is no save. */
-function hasUnknownBase(entry: Entry, hash: string, same: readonly Version[]): boolean {
+function hasUnknownBase(entry: Entry, hash: string, bytes: Buffer | undefined, same: readonly Version[]): boolean {
+  // An unchanged file that is written again, as after the deletion of a conflict copy, is no save.
   const isUnchanged = entry.hash === '' && entry.base !== '' && (hash === entry.base || same.length > 0);
-  return entry.isUnseen === true && !isUnchanged;
+  if (entry.isUnseen) return !isUnchanged;
+  // A save with a sibling's content chooses that sibling, as when a conflict copy is renamed onto the file.
+  return entry.role !== 'copy' && same.length === 0 && isStaleSave(entry.shown, bytes);
+}
+
+/** A conflict copy remembers the texts of the main file, whose place it may take. */
+function shownAfterSave({ role, shown }: Entry): Entry['shown'] {
+  return role === 'copy' ? shown : undefined;
 }
 
 /** A log has random salts, so one that equals a teammate's is a copy of theirs, as in a mirror that is started again. */
@@ -269,7 +268,7 @@ function isFirstUpload({ base }: Entry, read?: ReadOutcome): boolean {
 /** A save whose base is unknown continues the record, replaces no version, and is never merged automatically. */
 async function prepareSibling(space: Workspace, entry: Entry, stat: Stat): Promise<Write | Change> {
   const past = encodePast(marksWithoutBase(contextReplacedBySave(space.bucket, entry)));
-  const detached = { ...entry, context: '', past, base: '', hash: '', isUnseen: undefined, newNumbers: undefined };
+  const detached = { ...entry, context: '', past, base: '', hash: '', isUnseen: undefined, shown: undefined };
   const step = await prepare(space, detached, stat);
   if (!('put' in step)) return step;
   const writeId = createWriteId('apart', writeIdOf(space, detached, stat.stamp, step.put.value));

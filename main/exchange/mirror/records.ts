@@ -88,9 +88,10 @@ export function isElsewhere(entry: Entry): boolean {
 export function unlinked({ bucket, team }: Place, entry: Entry, movedTo?: string, wasLocked?: true): Change {
   const { path, key, hash, hasDeparted } = entry;
   const past = encodePast(contextReplacedBySave(bucket, entry));
+  const shown = entry.role === 'main' && movedTo === undefined && !hasDeparted ? entry.shown : undefined;
   return {
     drop: [path],
-    gone: [{ path, key, hash, past, hasDeparted, movedTo, wasLocked, at: team.moves.clock.wallMs() }],
+    gone: [{ path, key, hash, past, shown, hasDeparted, movedTo, wasLocked, at: team.moves.clock.wallMs() }],
   };
 }
 

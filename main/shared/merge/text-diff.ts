@@ -133,7 +133,7 @@ function anchorsOf(
 }
 
 /** The index of each part; `undefined` for a part that occurs more than once. */
-function placesOf(parts: readonly string[]): ReadonlyMap<string, number | undefined> {
+export function placesOf(parts: readonly string[]): ReadonlyMap<string, number | undefined> {
   const places = new Map<string, number | undefined>();
   for (const [index, part] of parts.entries()) places.set(part, places.has(part) ? undefined : index);
   return places;
