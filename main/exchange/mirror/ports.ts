@@ -101,8 +101,6 @@ export interface Team {
   latestDeletion(bucket: string): Promise<FolderDeletion>;
   /** Whether a key has left because this folder, or one above it, was moved or deleted. */
   wentWithFolder(folder: KeyName, departure: Departure): Promise<boolean>;
-  /** The fields whose columns are declared as counts. */
-  readCountFields(bucket: string): Promise<readonly string[]>;
   /** The name of a member's user or device. */
   writerOf(member: string): string;
 }

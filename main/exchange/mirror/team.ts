@@ -6,7 +6,6 @@ import { isReader } from '../../base/engine/access.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { unlessRefused } from '../../base/engine/outcomes.ts';
-import { readSchema } from '../../data/columns/schemas.ts';
 import { listFolderPages } from '../../data/files/local/pages.ts';
 import type { Bulk } from '../../data/bulk/bulk.ts';
 import type { MovePorts } from '../../data/moves/ports.ts';
@@ -53,10 +52,6 @@ export function createMirrorTeam(services: MirrorServices, signal: AbortSignal):
       const { rules } = folderMoves.routes.ofKey({ ...folder, key }, marks);
       if (rules.some(({ from }) => folderContainsKey(from, folder))) return true;
       return folderMoves.removals.includes(folder, tombstones);
-    },
-    async readCountFields(bucket) {
-      const { columns } = await readSchema(engine, bucket);
-      return columns.filter(({ kind }) => kind === 'count').map(({ field }) => field);
     },
     async move(items) {
       const errors = new Map<string, unknown>();

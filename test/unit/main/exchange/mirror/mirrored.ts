@@ -224,7 +224,6 @@ export class Mirrored {
       latestDeletion: () => Promise.resolve({}),
       recordFolderRemoval: around('record', async ({ key }) => Boolean(this.removedByAda.add(key))),
       wentWithFolder: async ({ key }) => [...this.removedByBen].some((prefix) => key.startsWith(prefix)),
-      readCountFields: () => Promise.resolve([]),
       writerOf: () => 'Ben',
       // A job has its own journal, and finishes even if the mirror crashes.
       move: async (items) => {
