@@ -9,7 +9,7 @@ import { demand } from '../checkers/violation.ts';
 import { ACCESS_OPERATIONS } from './access.ts';
 import { COMMENT_OPERATIONS, commentsOn } from './comments.ts';
 import { CONDITIONAL_EDIT } from './conditions.ts';
-import { contentOf, DUE, edited, editsIn, firstText, kindOf, takenBack, thingIn } from './content.ts';
+import { contentOf, DUE, edited, editsIn, firstText, kindOf, SLOTS, takenBack, thingIn } from './content.ts';
 import { EXPIRY_OPERATIONS } from './expiry.ts';
 import { isPartOffline } from './large-files.ts';
 import { backUp, checkAtRest, demandFiles, demandSame } from './laws.ts';
@@ -393,7 +393,7 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
       if (world.mirrors.has(device)) skip();
       const dir = join(world.team.dir, `mirror-${device.name}`);
       await api.startMirror({ bucket, dir });
-      world.mirrors.set(device, { ...now, dir, bucket });
+      world.mirrors.set(device, { ...now, dir, bucket, saves: new Map() });
     },
   },
   'save-in-mirror': {
@@ -401,13 +401,28 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
     isBasic: true,
     draw: (choose) => (choose.person.world.mirrors.has(choose.person.device) ? [choose.thing()] : skip()),
     async run(person, thing) {
-      const { dir } = person.world.mirrors.get(person.device) ?? skip();
+      const { dir, saves, ...started } = person.world.mirrors.get(person.device) ?? skip();
       const { place, content } = person.open(thing);
       await person.world.team.pass(SAVE_MS);
       const { path } = filesIn(dir).find((file) => file.thing === thing) ?? skip();
       const [mirror] = (await person.api.mirrors({})).mirrors;
       // A mirror that could not follow its folder has stopped, and says so. A save would only change the file.
       if (mirror?.state === 'failed' && mirror.bucket !== nameOf(place).bucket) skip();
+      // A save that undoes a change since the last save may be stale. `mirror-stale-saves.test.ts` covers those.
+      const since = saves.get(thing) ?? started;
+      const changed = person.model
+        .events(thing)
+        .filter(({ step }) => person.now.seen.has(step) && step !== since.step && !since.seen.has(step))
+        .flatMap(({ before, after }) =>
+          [...(before?.tokens ?? []), ...(after?.tokens ?? [])].filter(
+            (token) => before?.tokens.includes(token) !== after?.tokens.includes(token),
+          ),
+        );
+      const isUndone = (token: string): boolean =>
+        Number(token.slice(1)) % SLOTS === person.now.step % SLOTS ||
+        (kindOf(place) === 'row' && !content.tokens.includes(token));
+      if (changed.some(isUndone)) skip();
+      saves.set(thing, person.now);
       const after = contentOf([await saveFile(person, join(dir, path))]);
       person.record(thing, { kind: 'write', place, before: content, after });
     },

@@ -81,7 +81,11 @@ export class World {
   readonly papers = new Map<number, Paper>();
   /** The devices that recovery words have made administrators. */
   readonly recovered = new Map<Device, Paper>();
-  readonly mirrors = new Map<Device, Moment & { readonly dir: string; readonly bucket: string }>();
+  /** `saves` has the last save of each thing in the mirror. */
+  readonly mirrors = new Map<
+    Device,
+    Moment & { readonly dir: string; readonly bucket: string; readonly saves: Map<string, Moment> }
+  >();
   /** The thing of each permanent id. */
   readonly labels = new Map<string, string>();
   /** The current name of each user. */

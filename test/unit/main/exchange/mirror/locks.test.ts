@@ -61,7 +61,7 @@ test('an open file waits without holding back others, and catches up on closing'
     );
     await close(mirrored);
     assert.deepEqual([mirrored.disk.texts[SHEET], waitingIn(mirrored), mirrored.sync.openKeys], [text, [], []]);
-    assert.deepEqual((await adaSaves(mirrored, 'ada'))[SHEET], ['ada']);
+    assert.deepEqual((await adaSaves(mirrored, 'ben ada'))[SHEET], ['ben ada']);
   }
 });
 
@@ -305,8 +305,9 @@ const OLD_LOCK = 'd/~$Budget.ods';
 async function takeTurns(mirrored: Mirrored, isDeleted = (path: string) => path !== SHEET): Promise<number[]> {
   const counts: number[] = [];
   for (const turn of [1, 2, 3]) {
-    await benSaves(mirrored, `ben ${turn}`);
-    counts.push((await adaSaves(mirrored, `ada ${turn}`))[SHEET]?.length ?? 0);
+    // Only the lock can tell what a binary save was made from.
+    await benSaves(mirrored, `ben\0${turn}`);
+    counts.push((await adaSaves(mirrored, `ada\0${turn}`))[SHEET]?.length ?? 0);
     const files = Object.keys(mirrored.disk.texts).filter((path) => path !== OLD_LOCK);
     if (files.length > 1) for (const path of files.filter(isDeleted)) mirrored.disk.remove(path);
     await mirrored.run();
