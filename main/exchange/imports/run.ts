@@ -334,8 +334,7 @@ class Run {
     if (live.length > 1 && !isSibling) throw new ApiError('HAS_SIBLINGS', t.phrase('inConflict', { key: name.key }));
     if (!isSibling) refuseLater(this.#options.job, read.siblings);
     const { onConflict, bringBack } = this.#options;
-    const mayReplace = isSibling || bringBack === true || onConflict === 'overwrite';
-    if (stored !== undefined && !mayReplace && this.#isConflict(file, stored, base)) {
+    if (this.#mustKeep(file, stored, base)) {
       if (onConflict === 'keep') return 'superseded';
       throw new ApiError('KEY_EXISTS', t.phrase('differs'));
     }
@@ -353,9 +352,11 @@ class Run {
     };
   }
 
-  /** Whether the file would replace something that is neither its exported version nor this device's earlier import. */
-  #isConflict(file: ImportedFile, stored: ReadSibling, base: Base | undefined): boolean {
-    if (file.wasExportedFrom(stored)) return false;
+  /** Unless an option says otherwise, a file replaces only its exported version or this device's earlier import. */
+  #mustKeep(file: ImportedFile, stored: ReadSibling | undefined, base: Base | undefined): boolean {
+    const { onConflict, bringBack } = this.#options;
+    if (file.step.isSibling || bringBack || onConflict === 'overwrite') return false;
+    if (stored === undefined || file.wasExportedFrom(stored)) return false;
     if (!isEdit(stored)) return asLastChanged(stored).writtenBy !== this.#options.team.self;
     return base === undefined || file.clashesWith(stored, base);
   }
