@@ -158,7 +158,14 @@ export class Absences {
   /** @param members The members that need a standby. They include the long-absent ones. */
   #setAbsent(members: readonly MemberId[]): void {
     this.#team.earlyKeepers.setAbsent(members);
-    this.#setLongAbsent(members.filter((member) => this.#isOverdue(member, this.#kernel.calendar.earliestMs)));
+    const overdue = members.filter((member) => this.#isOverdue(member, this.#kernel.calendar.earliestMs));
+    this.#setLongAbsent(overdue.filter((member) => !this.#awaitsPlacement(member)));
+  }
+
+  /** The ring follows the member records with a delay. Until then, the member's copies would count as others'. */
+  #awaitsPlacement(member: MemberId): boolean {
+    const record = this.#team.roster.get(member);
+    return record?.status === 'up' && record.weight > 0 && this.#team.placement.get(member) === undefined;
   }
 
   #setLongAbsent(members: readonly MemberId[]): void {

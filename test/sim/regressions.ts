@@ -261,5 +261,6 @@ export const REGRESSIONS: readonly Regression[] = [
   },
   { seed: 1804, found: 'test bug: I5 missed a write that reached its first disk in one commit with its replacement' },
   { seed: 1115, found: 'AE-47: two owners that had lost a row formed an unmarked read quorum' },
+  { seed: 440, found: 'B4: a joiner counted copies in a ring that still lacked the absent member' },
   { seed: 2075, more: { large: true }, found: 'test bug: I8 allowed a large batch requests for only three copies' },
 ];
