@@ -41,7 +41,7 @@ export async function startImports(jobs: Jobs, team: ImportTeam): Promise<Import
   };
   const runner = await jobs.open<ImportState>({
     name: 'import',
-    version: 3,
+    version: 4,
     schema: IMPORT_STATE,
     limits: { running: RUNNING_MAX, refusal: () => t.phrase('tooMany', { max: RUNNING_MAX }) },
     unknown: () => t.phrase('unknown'),
