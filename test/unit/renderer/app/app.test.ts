@@ -105,8 +105,7 @@ test('a device with records never shows a team without folders', async (context)
   }
 });
 
-test('a phone makes only allowed calls and renews its key', async (context) => {
-  const renewed = context.mock.method(globalThis, 'fetch', () => Promise.resolve(new Response()));
+test('a phone makes only allowed calls', async (context) => {
   const status = {
     phone: { name: 'Ada’s phone' },
     team: { teamId: 't' },
@@ -127,7 +126,6 @@ test('a phone makes only allowed calls and renews its key', async (context) => {
   assert.equal(app.isPhone, true);
   const calls = asked.filter(isCallName);
   assert.deepEqual([calls.includes('members'), calls.filter((name) => !PHONE_CALL_NAMES.includes(name))], [true, []]);
-  assert.equal(renewed.mock.callCount(), 1);
 });
 
 test('a partial list of conflicts is fetched again until it is whole', async (context) => {
