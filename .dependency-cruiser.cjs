@@ -58,7 +58,7 @@ const MOVES_API = [
   'moves/(backups/(backed-up|copies)|record/counted|deleted/(expired|deleted-records))',
   // The sides of a conflict, and the marks for a patch of its undisputed fields.
   'moves/disputes/(dispute|patch-marks)',
-  'folder-moves/(entries|folder-moves|forwarder|removals|routes|targets)',
+  'folder-moves/(deletions|entries|folder-moves|forwarder|removals|routes|targets)',
   // The steps of a write and the background work, which the member starts.
   'moves/(record/births|lookup/departures|late/late-deletions|deleted/awaited)',
   'folder-moves/(late-edits|marking)',
