@@ -27,7 +27,7 @@ for (const [upload, bytesOf] of Object.entries({
     const bytes = await bytesOf();
     const job = imports.create({ bucket: 'b' });
     for (const piece of [bytes.subarray(0, 70_000), bytes.subarray(70_000)]) await job.upload(upload, [piece]);
-    job.preview();
+    job.preview({ onConflict: 'overwrite' });
     assert.deepEqual([(await job.ended()).state, leaks()], ['preview', []]);
     job.run();
     assert.deepEqual([(await job.ended()).state, leaks()], ['done', []]);

@@ -40,7 +40,8 @@ test('a file that is open for writing is neither replaced nor deleted until it i
     close();
     await mirrored.run(RETRY_MS);
     assert.deepEqual([mirrored.disk.texts[FILE], mirrored.report.problems], [text, []]);
-    assert.deepEqual(await adaSaves(mirrored, 'ada'), { [FILE]: ['ada'] });
+    const edited = `${text ?? 'new'}\nada`;
+    assert.deepEqual(await adaSaves(mirrored, edited), { [FILE]: [edited] });
   }
 });
 
