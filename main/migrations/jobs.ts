@@ -49,6 +49,8 @@ const ANY_RECORD = v.union([RECORD, IMPORT_RECORD, COPY_RECORD]);
 
 /** By kind, the values of the fields that the state of an earlier release lacks. */
 const STATE_DEFAULTS = new Map<string, object>([
+  // Whoever started such an import has confirmed a preview that replaced the team's versions.
+  ['import', { onConflict: 'overwrite' }],
   // The reading of a workbook changed in 0.8 and in 0.9.
   ['sheet-import', { readsMarkup: false, checksRange: false }],
   ['table-change', NO_TABLE_COUNTS],

@@ -60,7 +60,7 @@ export const KINDS: readonly KindEntry[] = [
     kind: 'import',
     start({ call, bucket, dir }) {
       for (const key of KEYS) writeFileSync(join(dir, key), '{"n":2}');
-      return call('startFileImport', { bucket, paths: [dir] });
+      return call('startFileImport', { bucket, paths: [dir], onConflict: 'overwrite' });
     },
     changes: 1,
   },
