@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
-import { TIMEOUT } from '../patience.ts';
+import { testTimeoutMs } from '../patience.ts';
 import { namespacePrefix } from '../provide/namespaces.ts';
 import { DECLARED_NEEDS, type Need } from '../provide/need.ts';
 import type { Outcome } from './event-reporter.ts';
@@ -145,13 +145,13 @@ async function run(
   filter: Filter,
   options: ProcessOptions,
 ): Promise<{ readonly result: FileResult; readonly transcript: Transcript }> {
-  const { lowPriority, needs = [], coverageDir, onFailure = console.log } = options;
+  const { lowPriority = false, needs = [], coverageDir, onFailure = console.log } = options;
   const [program = '', ...args] = [
     ...(process.platform === 'win32' ? [] : [...TIMED, ...(lowPriority ? ['nice'] : [])]),
     ...(needs.includes('namespaces') ? namespacePrefix() : []),
     process.execPath,
     `--test-reporter=${REPORTER}`,
-    `--test-timeout=${TIMEOUT.timeout}`,
+    `--test-timeout=${testTimeoutMs(lowPriority)}`,
     `--import=${TEST_CONTEXT}`,
     ...(lowPriority ? [LARGE_YOUNG_GENERATION] : []),
     ...(files.some((file) => readFileSync(file, 'utf8').includes('fast-check')) ? ['--import', SEED] : []),
