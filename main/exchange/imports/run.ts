@@ -7,8 +7,13 @@
  */
 import * as v from 'valibot';
 import { VALUE_BYTES_MAX } from '../../../p2p/bounds.ts';
-import { asLastChanged, type CausalContext, type ReadOutcome, type ReadSibling } from '../../../p2p/index.ts';
-import { withLastChange } from '../../../p2p/index.ts';
+import {
+  asLastChanged,
+  type CausalContext,
+  type ReadOutcome,
+  type ReadSibling,
+  withLastChange,
+} from '../../../p2p/index.ts';
 import { createWriteId, isImportUndo, writeKind } from '../../../p2p/write-id.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { ConflictChoice, KeyName } from '../../contract/index.ts';

@@ -1,4 +1,4 @@
-/** What the phone server asks of the list of phones, over HTTP and HTTPS alike. */
+/** The interface through which the phone server authenticates phones, over HTTP and HTTPS. */
 import type { Admitted, Dismissal } from '../socket/socket.ts';
 import type { PhoneKey, SecretHash } from './phone-keys.ts';
 
