@@ -12,6 +12,7 @@ import { PROJECT_ROOT } from './build.ts';
 import { LOOPBACK, startProxy } from './dev-proxy.ts';
 import { helpFiles } from './help-files.ts';
 import { runUntilStopped, type SampleTeam } from './sample-team.ts';
+import { httpTokenFile } from '../base/device/data-dir.ts';
 import { HELP_DIR } from '../shared/help-pages.ts';
 import { messageOf } from '../shared/message-of.ts';
 
@@ -45,7 +46,11 @@ async function main(team: SampleTeam): Promise<void> {
       memberPort: () => Number(member.url.port),
     });
     const { port } = proxy.address() as AddressInfo;
-    console.log(`${`${member.person}, ${member.name}`.padEnd(24)} http://${LOOPBACK}:${port}/${member.url.search}`);
+    // The token outlasts this run, and any output but a terminal may be a log.
+    const query = process.stdout.isTTY
+      ? member.url.search
+      : `?token=TOKEN with the token in ${httpTokenFile(member.node.dataDir)}`;
+    console.log(`${`${member.person}, ${member.name}`.padEnd(24)} http://${LOOPBACK}:${port}/${query}`);
   }
   console.log(`Watching for changes. Delete ${DATA_DIR} to reset the team. Press Ctrl-C to stop.`);
 }

@@ -47,7 +47,7 @@ export interface StartOptions {
   readonly httpHosts: readonly string[];
   /** Absolute paths of PEM files. With them, `http` serves only HTTPS. */
   readonly tls: { readonly certFile: string; readonly keyFile: string } | undefined;
-  /** Omits the token from the ready line. */
+  /** Omits the token from the ready line on a terminal too. */
   readonly hideToken: boolean;
   /** Keep the other teams running, instead of exiting, while the key cannot be unlocked. */
   readonly waitIfLocked: boolean;

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { open, readFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { promisify } from 'node:util';
@@ -14,6 +14,7 @@ import { LAUNCHER, removeDir, soon, startMember, temporaryDir } from '../harness
 import type { RunningMember } from '../harness/member-harness.ts';
 
 const HOSTS = ['--http-host', 'NAS.example', '--http-host', 'localhost:9401'];
+const AS_TERMINAL = ['--import', 'data:text/javascript,process.stdout.isTTY=true'];
 const ANONYMOUS = { headers: { authorization: undefined } };
 
 let dir: string;
@@ -99,26 +100,25 @@ test('with --wide, the members end with zone, weight and encryption, and the rin
   );
 });
 
-test('the token reaches the journal only without --hide-token, and then with a warning', TIMEOUT, async () => {
-  const [dataDir, path] = [join(dir, 'logged'), join(dir, 'journal')];
-  for (const isHidden of [true, false]) {
-    const journal = await open(path, 'w');
-    const { dev, ino } = await journal.stat();
-    const args = ['start', '--data-dir', dataDir, '--no-mdns', '--no-dht', '--http', '127.0.0.1:0'];
-    const child = spawn(process.execPath, [LAUNCHER, ...args, ...(isHidden ? ['--hide-token'] : [])], {
-      stdio: ['ignore', journal.fd, journal.fd],
-      env: { ...process.env, JOURNAL_STREAM: `${dev}:${ino}` },
-    });
+test('the ready line has the token only on a terminal, and never with --hide-token', TIMEOUT, async () => {
+  const dataDir = join(dir, 'logged');
+  const args = ['start', '--data-dir', dataDir, '--no-mdns', '--no-dht', '--http', '127.0.0.1:0'];
+  for (const [node, options, hasToken] of [
+    [[], [], false],
+    [AS_TERMINAL, [], true],
+    [AS_TERMINAL, ['--hide-token'], false],
+  ] as const) {
+    const child = spawn(process.execPath, [...node, LAUNCHER, ...args, ...options]);
     const exited = once(child, 'exit');
+    let output = '';
+    for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk) => (output += String(chunk)));
     try {
-      await soon(async () => assert.match(await readFile(path, 'utf8'), /"event":"ready"/));
+      await soon(async () => assert.match(output, /"event":"ready".*"ui":"http:.*\n/));
     } finally {
       child.kill();
       await exited;
-      await journal.close();
     }
     const token = (await readFile(join(dataDir, 'http-token'), 'utf8')).trim();
-    const text = await readFile(path, 'utf8');
-    assert.deepEqual([text.includes(token), text.includes('--hide-token')], [!isHidden, !isHidden]);
+    assert.equal(output.includes(token), hasToken, [...node, ...options].join(' '));
   }
 });

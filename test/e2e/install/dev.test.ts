@@ -35,7 +35,8 @@ describe('npm run dev', TIMEOUT, () => {
     dev = spawn(process.execPath, ['main/scripts/dev.ts', '--port', '0'], { cwd: root });
     for (const stream of [dev.stdout!, dev.stderr!]) stream.on('data', (chunk: Buffer) => (output += String(chunk)));
     await printed(/Ctrl-C/);
-    url = new URL(/http:\S+token=\w+/.exec(output)![0]);
+    const [, address, file] = /(http:\S+token=)TOKEN with the token in (.+)/.exec(output)!;
+    url = new URL(address! + readFileSync(file!, 'utf8'));
   }
 
   async function stop(): Promise<void> {

@@ -38,13 +38,13 @@ test('if Electron cannot start, the launcher explains and offers the browser', T
     let said = '';
     for await (const chunk of child.stderr) {
       said += String(chunk);
-      if (/go to http:\/\/127\.0\.0\.1:\d+\/\?token=\w+\n/.test(said)) break;
+      if (/go to http:\/\/127\.0\.0\.1:\d+\/\?token=TOKEN with the token in .*http-token\n/.test(said)) break;
     }
     assert.match(
       said,
       /instead of a window: Electron's sandbox needs user namespaces, which are disabled.*run: sudo chown root:root '.*chrome-sandbox'/,
     );
-    assert.match(said, /no browser could be opened; go to http/);
+    assert.match(said, /no browser could be opened; go to http.*token=TOKEN with/);
   } finally {
     // The launcher forwards SIGTERM to the member; SIGKILL would orphan the member.
     child.kill('SIGTERM');

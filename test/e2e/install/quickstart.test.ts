@@ -53,9 +53,10 @@ function wordsOf(step: string): readonly string[] {
 
 /** Runs `npm start` as a separate machine without a display. `npm ci` is skipped, since the checkout is installed. */
 async function startMachine(number: number): Promise<Machine> {
+  const dataDir = join(stage.dir, `machine-${number}`);
   const env: NodeJS.ProcessEnv = {
     ...process.env,
-    RINGLEAF_DATA_DIR: join(stage.dir, `machine-${number}`),
+    RINGLEAF_DATA_DIR: dataDir,
     RINGLEAF_NAME: `Machine ${number}`,
     RINGLEAF_MACHINE: `machine-${number}`,
     RINGLEAF_LISTEN: '/ip4/127.0.0.1/tcp/0',
@@ -68,7 +69,7 @@ async function startMachine(number: number): Promise<Machine> {
   const { pid, ui } = await readyLine(child);
   const exited = new Promise<void>((resolve) => child.once('exit', () => resolve()));
   const page = await (await newContext(stage.browser)).newPage();
-  await page.goto(ui);
+  await page.goto(`${ui}?token=${readFileSync(join(dataDir, 'http-token'), 'utf8').trim()}`);
   const stop = async (): Promise<void> => {
     process.kill(pid, 'SIGTERM');
     await exited;
