@@ -49,7 +49,7 @@ const ANY_RECORD = v.union([RECORD, IMPORT_RECORD, COPY_RECORD]);
 
 /** By kind, the values of the fields that the state of an earlier release lacks. */
 const STATE_DEFAULTS = new Map<string, object>([
-  // Whoever started such an import has confirmed a preview that replaced the team's versions.
+  // Earlier releases replaced the team's versions, and an interrupted import finishes the same way.
   ['import', { onConflict: 'overwrite' }],
   // The reading of a workbook changed in 0.8 and in 0.9.
   ['sheet-import', { readsMarkup: false, checksRange: false }],

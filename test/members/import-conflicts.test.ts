@@ -72,3 +72,22 @@ test('an edited file of an export replaces only the exported version', TIMEOUT, 
   assert.deepEqual(await importFolder(ada, dir), [2, 'b.md KEY_EXISTS']);
   assert.deepEqual(await textsOf(ben, 'a.md', 'b.md', 'moved.md'), ['Ada', 'later', 'Ada']);
 });
+
+test('a teammate’s field stays protected after an import has merged with it', TIMEOUT, async (t) => {
+  const { ada, ben } = await imported(t, { 'Saw.json': '{"n":1,"place":"hall"}' });
+  const importRow = (row: string) => importFolder(ada, folderWith(t, { 'Saw.json': row }));
+  await edit(ben, 'Saw.json', '{"n":1,"place":"van"}');
+  assert.deepEqual(await importRow('{"n":2,"place":"hall"}'), [1]);
+  assert.deepEqual(await importRow('{"n":3,"place":"hall"}'), [1]);
+  for (const row of ['{"n":3,"place":"shed"}', '[]'])
+    assert.deepEqual(await importRow(row), [0, 'Saw.json KEY_EXISTS']);
+  assert.deepEqual(await textsOf(ben, 'Saw.json'), ['{"n":3,"place":"van"}']);
+});
+
+test('bringBack restores superseded files, and decides no conflict', TIMEOUT, async (t) => {
+  const { ada, ben } = await imported(t, { 'a.md': 'one', 'b.md': 'one' });
+  for (const key of ['a.md', 'b.md', 'c.md']) await edit(ben, key, 'Ben');
+  const dir = folderWith(t, { 'a.md': 'one', 'b.md': 'two', 'c.md': 'two' });
+  assert.deepEqual(await importFolder(ada, dir, { bringBack: true }), [1, 'b.md KEY_EXISTS', 'c.md KEY_EXISTS']);
+  assert.deepEqual(await textsOf(ben, 'a.md', 'b.md', 'c.md'), ['one', 'Ben', 'Ben']);
+});

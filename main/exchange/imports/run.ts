@@ -332,19 +332,19 @@ class Run {
     const live = read.siblings.filter(isLive);
     const [stored] = live;
     const skipped = stored && (await this.#reasonToSkip(file, live, target));
-    if (stored !== undefined && skipped !== undefined) {
+    const isBroughtBack = skipped === 'superseded' && this.#options.bringBack;
+    if (stored !== undefined && skipped !== undefined && !isBroughtBack) {
       await this.#setBase(file, { ...name, past: stored.past });
       return skipped;
     }
     if (live.length > 1 && !isSibling) throw new ApiError('HAS_SIBLINGS', t.phrase('inConflict', { key: name.key }));
     if (!isSibling) refuseLater(this.#options.job, read.siblings);
-    const { onConflict, bringBack } = this.#options;
-    if (this.#mustKeep(file, stored, base)) {
-      if (onConflict === 'keep') return 'superseded';
+    if (!isBroughtBack && this.#mustKeep(file, stored, base)) {
+      if (this.#options.onConflict === 'keep') return 'superseded';
       throw new ApiError('KEY_EXISTS', t.phrase('differs'));
     }
     if (this.#options.dryRun) return live.length === 0 || isSibling ? 'added' : 'changed';
-    const value = bringBack ? file.bytes : file.appliedTo(live, base);
+    const value = isBroughtBack ? file.bytes : file.appliedTo(live, base);
     const version = value === undefined ? await this.#storeParts({ ...file.step, ...name }) : { value, contentType };
     const entry = { ...entryOf(name, read.siblings, version), at, ...(isSibling && { isSibling }) };
     return {
@@ -359,11 +359,12 @@ class Run {
 
   /** Unless an option says otherwise, a file replaces only its exported version or this device's earlier import. */
   #mustKeep(file: ImportedFile, stored: ReadSibling | undefined, base: Base | undefined): boolean {
-    const { onConflict, bringBack } = this.#options;
-    if (file.step.isSibling || bringBack || onConflict === 'overwrite') return false;
+    if (file.step.isSibling || this.#options.onConflict === 'overwrite') return false;
     if (stored === undefined || file.wasExportedFrom(stored)) return false;
-    if (!isEdit(stored)) return asLastChanged(stored).writtenBy !== this.#options.team.self;
-    return base === undefined || file.clashesWith(stored, base);
+    if (isEdit(stored)) return base === undefined || file.clashesWith(stored, base);
+    if (asLastChanged(stored).writtenBy !== this.#options.team.self) return true;
+    // An earlier import may have kept a teammate's fields.
+    return base?.fields !== undefined && file.clashesWith(stored, base);
   }
 
   async #reasonToSkip(
@@ -373,7 +374,6 @@ class Run {
   ): Promise<'unchanged' | 'superseded' | undefined> {
     if (await file.matchesValue(live)) return 'unchanged';
     if (this.#options.keepsExisting) throw new ApiError('KEY_EXISTS', teams.phrase('taken'));
-    if (this.#options.bringBack) return undefined;
     if (base !== undefined) {
       if (await file.matchesBase(base)) return 'superseded';
       if (!this.#options.isExport) return undefined;
