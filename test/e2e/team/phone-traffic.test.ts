@@ -33,8 +33,8 @@ const PIXEL = Buffer.from(
   'base64',
 );
 
-/** A file that takes many WebSocket messages, and has `word` at its end. */
-const imageWith = (word: string): Buffer => Buffer.concat([PIXEL, randomBytes(200_000), Buffer.from(word)]);
+/** A file that is stored in several parts, like a real photo, and has `word` at its end. */
+const imageWith = (word: string): Buffer => Buffer.concat([PIXEL, randomBytes(1_200_000), Buffer.from(word)]);
 
 const row = (page: Page, name: string) => page.getByTestId('key-row').filter({ hasText: name });
 
