@@ -24,7 +24,7 @@ export default {
     addTeam: 'Team erstellen oder beitreten…',
     addOnlyMe: '„Nur ich“ für private Notizen hinzufügen',
     onlyMe: 'Nur ich',
-    waitForUploads: 'Es werden noch Dateien hinzugefügt. Wechseln Sie das Team danach.',
+    waitForUploads: 'Schließen Sie Ihre Uploads ab oder brechen Sie sie ab, bevor Sie das Team wechseln.',
     open: 'Öffnen',
     inTeam: '{ $team }: { $text }',
 

@@ -22,7 +22,7 @@ export const t = translator('switcher', {
   addTeam: 'Create or join a team…',
   addOnlyMe: 'Add “Only me” for private notes',
   onlyMe: 'Only me',
-  waitForUploads: 'Files are still being added. Switch teams when they’re done.',
+  waitForUploads: 'Finish or cancel your uploads before you switch teams.',
   open: 'Open',
   inTeam: '{ $team }: { $text }',
 
