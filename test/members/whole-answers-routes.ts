@@ -33,7 +33,7 @@ export const FEEDS = {
 
 /** The POSTs that change something, or start a job. */
 export const ACTIONS = names(`
-  addComment addPhone addTeam answerDoor answerMirror releaseMirrorFile askNeighbour confirmWords createRecovery createTeam createToken
+  addComment addPhone addTeam answerDoor answerPlainBackups answerMirror releaseMirrorFile askNeighbour confirmWords createRecovery createTeam createToken
   dial duplicate duplicateFolder edit forgetAddress importBackup importSheet invite join keepBoth keepTitle leave
   markDone markRead mergePeople move openTeam removeMember removeMembers renameChoices repair restoreBackup
   reopenComment resolveComment restoreComment runBackup runFileImport runTeamCopy separatePerson startDeletion startFileImport startFolderExport

@@ -292,9 +292,12 @@ archived store such as DATA-FOLDER/store.removed-1.`,
           run: 'Back up now',
           'list [DIR]': 'List the backups in a folder',
           off: 'Turn off daily backups and keep the existing ones',
+          'delete-plain': 'Delete the unencrypted backups that encrypted ones have replaced',
+          'keep-plain': 'Keep those unencrypted backups',
         },
         more: `Without an action, shows the backup folder and the last backup. To restore a backup, use "ringleaf
-import FILE". The passphrase is read from RINGLEAF_BACKUP_PASSPHRASE or the terminal.`,
+import FILE". The passphrase is read from RINGLEAF_BACKUP_PASSPHRASE or the terminal. On an encrypted device, a
+new folder needs a passphrase or --encrypt false.`,
         examples: ['ringleaf backups set ./backups --keep 14', 'ringleaf backups run'],
         forms: [
           {

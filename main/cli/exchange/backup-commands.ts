@@ -7,6 +7,7 @@ import type { BackupState, Params } from '../../contract/index.ts';
 import { hiddenLine } from '../../base/device/passphrase.ts';
 import { warnOfAbsent } from '../output/absent.ts';
 import { CliError, type ExitCode } from '../exit-codes.ts';
+import { encryptOption } from '../input/encrypt-option.ts';
 import type { Invocation } from '../invocation.ts';
 import { show as printable, formatTerminalTable } from '../output/table.ts';
 
@@ -14,7 +15,7 @@ const VARIABLE = 'RINGLEAF_BACKUP_PASSPHRASE';
 
 export async function backups(call: Invocation): Promise<ExitCode> {
   const [action, path] = call.words;
-  if (path !== undefined && (action === 'run' || action === 'off'))
+  if (path !== undefined && ['run', 'off', 'delete-plain', 'keep-plain'].includes(action ?? ''))
     throw new CliError(1, `"${path}" is an unexpected argument`);
   switch (action) {
     case undefined:
@@ -27,12 +28,16 @@ export async function backups(call: Invocation): Promise<ExitCode> {
       return showState(call, await call.api.runBackup({}));
     case 'off':
       return showState(call, await call.api.stopBackups({}));
+    case 'delete-plain':
+      return showState(call, await call.api.answerPlainBackups({ action: 'delete' }));
+    case 'keep-plain':
+      return showState(call, await call.api.answerPlainBackups({ action: 'keep' }));
     case 'list':
       return list(call, path);
     default:
       throw new CliError(
         1,
-        `"${action}" is not a valid action; use set, run, list or off. To restore a backup, run "ringleaf import FILE"`,
+        `"${action}" is not a valid action; use set, run, list, off, delete-plain or keep-plain. To restore a backup, run "ringleaf import FILE"`,
       );
   }
 }
@@ -58,13 +63,21 @@ async function readBackupOptions(call: Invocation, dir: string | undefined): Pro
   const keep = call.option('keep');
   if (dir === '') throw new CliError(1, 'DIR is empty');
   if (keep !== undefined && !/^\d+$/.test(keep)) throw new CliError(1, '--keep must be a whole number');
-  const encrypt = call.option('encrypt');
-  if (![undefined, 'true', 'false'].includes(encrypt)) throw new CliError(1, '--encrypt must be true or false');
+  const encrypt = encryptOption(call) ?? (dir === undefined ? undefined : await encryptsByDefault(call, resolve(dir)));
   return {
     ...(dir !== undefined && { dir: resolve(dir) }),
     ...(keep !== undefined && { keep: Number(keep) }),
-    ...(encrypt !== undefined && { passphrase: encrypt === 'true' ? await newPassphrase() : null }),
+    ...(encrypt !== undefined && { passphrase: encrypt ? await newPassphrase() : null }),
   };
+}
+
+/** An encrypted device encrypts a new schedule. Without a way to get the passphrase, the member refuses the schedule. */
+async function encryptsByDefault(call: Invocation, dir: string): Promise<true | undefined> {
+  if (!standardInput().isTTY && (process.env[VARIABLE] ?? '') === '') return undefined;
+  const state = await call.api.backups({});
+  if (state.needsChoice !== true || state.dir === dir) return undefined;
+  call.warn('this device is encrypted, so its backups get a passphrase; to decline, add --encrypt false');
+  return true;
 }
 
 async function newPassphrase(): Promise<string> {
@@ -91,6 +104,14 @@ async function showState(call: Invocation, state: BackupState): Promise<ExitCode
   await warnOfAbsent(call, 'the last backup may be out of date', last?.away);
   if (last?.withoutContents !== undefined)
     call.warn(`${last.withoutContents} files were backed up without their contents, which no online device had`);
+  if (state.needsChoice === true && state.dir !== null)
+    call.warn(
+      'this device is encrypted, but its backups are not. To set a passphrase, run "ringleaf backups set --encrypt true"; to leave them unencrypted, use --encrypt false',
+    );
+  for (const set of state.plainSets ?? [])
+    call.warn(
+      `earlier backups in ${printable(set)} are not encrypted. Run "ringleaf backups delete-plain" or "ringleaf backups keep-plain"`,
+    );
   if (error === undefined) return 0;
   call.warn(`the backup failed: ${error.message}`);
   return 4;

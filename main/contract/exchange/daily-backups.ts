@@ -10,11 +10,16 @@ export interface DailyBackupCalls {
     readonly dir?: string;
     /** The number of backups to keep, from 1 to 1,000; 30 at first. */
     readonly keep?: number;
-    /** Encrypts the backups in the age format. `null` switches encryption off. */
+    /**
+     * Encrypts the backups in the age format. `null` chooses unencrypted backups. With `needsChoice`, a new `dir`
+     * requires one of the two.
+     */
     readonly passphrase?: string | null;
   }) => BackupState;
   /** Switches daily backups off. Existing backups stay. */
   stopBackups: (params: Record<string, never>) => BackupState;
+  /** Deletes or keeps the state's `plainSets`. A running backup is cancelled. */
+  answerPlainBackups: (params: { readonly action: 'delete' | 'keep' }) => BackupState;
   /** Writes a backup, and returns when it is verified or has failed. A failure is reported in `error`. */
   runBackup: (params: {
     /** Returns after this time at the latest, while the backup continues. */
@@ -40,11 +45,15 @@ export interface BackupState {
   readonly dir: string | null;
   readonly keep: number;
   readonly encrypted: boolean;
+  /** The data folder is encrypted, and nobody has chosen whether its backups are. */
+  readonly needsChoice?: true;
+  /** The folders of earlier unencrypted backups, from the first verified encrypted one until `answerPlainBackups`. */
+  readonly plainSets?: readonly string[];
   /** The newest verified backup in `dir`. */
   readonly last: LastBackup | null;
   /** Present during a run, with the number of keys written so far. */
   readonly running?: { readonly keys: number };
-  /** Present from a failure until the next success. */
+  /** Present from a failure until the next success, also across restarts. */
   readonly error?: ApiErrorBody;
 }
 
@@ -85,6 +94,8 @@ export interface BackupSummary {
   /** The time of the last verified backup in ISO 8601; `null` before the first. */
   readonly at: string | null;
   readonly isRunning: boolean;
+  /** The open question: `needsChoice` or `plainSets` of the backups' state. */
+  readonly question?: 'encryption' | 'plainSets';
   readonly problem?: BackupProblem;
   /** The entry of `warnings` that describes the problem. */
   readonly warning?: string;

@@ -450,8 +450,9 @@ class LocalBackend implements MemberBackend {
           ...mirrors.map(({ dir }): PlainPlace => ({ kind: 'mirror', path: dir })),
           ...((await teams?.plainDirs()) ?? []).map((path): PlainPlace => ({ kind: 'team', path })),
         ];
-        const { dir, encrypted } = this.backups.state();
-        return dir === null || encrypted ? places : [...places, { kind: 'backups', path: dir }];
+        const { dir, encrypted, plainSets = [] } = this.backups.state();
+        const backups = dir === null || encrypted ? plainSets : [dir];
+        return [...places, ...backups.map((path): PlainPlace => ({ kind: 'backups', path }))];
       },
       suspend: async () => {
         this.#suspended = statusFrom(this);

@@ -8,6 +8,14 @@ export default {
     incomplete:
       'Seit { $days } Tagen keine vollständige Sicherung. Sichern Sie erneut, wenn die anderen Geräte des Teams online sind.',
     notSetUp: 'Sicherungen sind deaktiviert. Wählen Sie zuerst einen Sicherungsordner.',
+    choiceNeeded:
+      'Dieses Gerät ist verschlüsselt, daher brauchen seine Sicherungen eine Passphrase. Legen Sie sie mit --encrypt true fest ("passphrase" über HTTP), oder wählen Sie unverschlüsselte Sicherungen mit --encrypt false ("passphrase": null).',
+    noPlainSets: 'Es gibt keine unverschlüsselten Sicherungen, die durch eine verschlüsselte ersetzt wurden.',
+    plainMissing:
+      'Die unverschlüsselten Sicherungen in { $dir } wurden nicht gefunden. Schließen Sie das Laufwerk an und versuchen Sie es erneut.',
+    encryptedMissing:
+      'Die letzte verschlüsselte Sicherung in { $dir } fehlt oder ist beschädigt, daher wurde nichts gelöscht. Sichern Sie zuerst erneut.',
+    restoring: 'Eine Sicherung wird gerade wiederhergestellt. Versuchen Sie es danach erneut.',
     noSuchFolder:
       'Der Ordner { $dir } wurde nicht gefunden. Schließen Sie das Laufwerk an oder erstellen Sie den Ordner.',
     insideDataFolder: 'Der Sicherungsordner muss außerhalb des Datenordners von Ringleaf liegen.',

@@ -5,6 +5,13 @@ export const t = translator('daily-backups', {
   old: 'No backup in { $days } days.',
   incomplete: 'No complete backup in { $days } days. Bring the team’s other devices online, then back up again.',
   notSetUp: 'Backups are off. Choose a backup folder first.',
+  choiceNeeded:
+    'This device is encrypted, so its backups need a passphrase. Set one with --encrypt true ("passphrase" over HTTP), or choose unencrypted backups with --encrypt false ("passphrase": null).',
+  noPlainSets: 'There are no unencrypted backups that an encrypted backup has replaced.',
+  plainMissing: 'Couldn’t find the unencrypted backups in { $dir }. Connect the drive and try again.',
+  encryptedMissing:
+    'The last encrypted backup in { $dir } is missing or damaged, so nothing was deleted. Back up again first.',
+  restoring: 'A backup is being restored. Try again when that has finished.',
   noSuchFolder: 'Couldn’t find the folder { $dir }. Connect its drive or create the folder.',
   insideDataFolder: 'The backup folder must be outside Ringleaf’s data folder.',
   folderMissing: 'Couldn’t find the backups in { $dir }. Connect the drive or choose the folder again.',

@@ -23,7 +23,8 @@
   const before = untrack(() => present);
   let dir = $state(before.dir ?? '');
   let keep = $state(String(before.keep));
-  let isProtected = $state(before.encrypted);
+  const isProtectedByDefault = before.encrypted || before.needsChoice === true;
+  let isProtected = $state(isProtectedByDefault);
   let passphrase = $state('');
   let again = $state('');
   let isSubmitted = $state(false);
@@ -49,7 +50,7 @@
       ...(isChosen && { dir: dir.trim() }),
       keep: Number(keep),
       ...(hasNewPassphrase && { passphrase }),
-      ...(before.encrypted && !isProtected && { passphrase: null }),
+      ...(isProtectedByDefault && !isProtected && { passphrase: null }),
     });
     if (isSaved) onClose();
   }

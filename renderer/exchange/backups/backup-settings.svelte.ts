@@ -5,7 +5,10 @@ import { action } from '../../client/action.svelte.ts';
 /** A long run continues in the member, and `refresh()` follows it. */
 const WAIT_MS = 1_000;
 
-type BackupsApi = Pick<Api, 'backups' | 'setBackups' | 'stopBackups' | 'runBackup' | 'listBackups'>;
+type BackupsApi = Pick<
+  Api,
+  'backups' | 'setBackups' | 'stopBackups' | 'runBackup' | 'answerPlainBackups' | 'listBackups'
+>;
 
 export class BackupSettings {
   readonly #api: BackupsApi;
@@ -40,6 +43,14 @@ export class BackupSettings {
 
   run(): Promise<boolean> {
     return this.request.run(() => this.#api.runBackup({ waitMs: WAIT_MS }));
+  }
+
+  keepUnencrypted(): Promise<boolean> {
+    return this.request.run(() => this.#api.setBackups({ passphrase: null }));
+  }
+
+  answerPlain(answer: Params<'answerPlainBackups'>): Promise<boolean> {
+    return this.request.run(() => this.#api.answerPlainBackups(answer));
   }
 
   switchOff(): Promise<boolean> {

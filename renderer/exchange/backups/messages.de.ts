@@ -44,6 +44,19 @@ export default {
     passphraseShort: 'Geben Sie mindestens { $min } Zeichen ein.',
     passphrasesDiffer: 'Die Passphrasen stimmen nicht überein.',
     earlierStay: 'Vorhandene Sicherungen bleiben unverändert in ihrem Ordner, bis Sie sie löschen.',
+    askEncryption: 'Dieser Computer ist verschlüsselt, seine Sicherungen aber nicht.',
+    addPassphrase: 'Passphrase festlegen…',
+    keepUnencrypted: 'Unverschlüsselt lassen',
+    askPlain: 'Ihre Sicherungen sind jetzt verschlüsselt. Frühere Sicherungen sind weiterhin ohne Passphrase lesbar.',
+    deletePlain: 'Frühere Sicherungen löschen…',
+    keepPlain: 'Behalten',
+    deletePlainTitle: 'Unverschlüsselte Sicherungen löschen?',
+    deletePlainText:
+      'Die Sicherungen an diesem Ort werden endgültig gelöscht. Der Stand dieser Tage lässt sich dann nicht mehr wiederherstellen. Die verschlüsselten Sicherungen bleiben erhalten.',
+    deletePlainIncomplete:
+      'Die letzte verschlüsselte Sicherung ist unvollständig. Die früheren Sicherungen können Daten enthalten, die ihr fehlen.',
+    deletePlainConfirm: 'Endgültig löschen',
+    plainDeleted: 'Unverschlüsselte Sicherungen gelöscht.',
     folderNeeded: 'Geben Sie den vollständigen Pfad eines Ordners ein.',
     save: 'Speichern und sichern',
     listed: `{ $count ->

@@ -42,6 +42,18 @@ export const t = translator('backups', {
   passphraseShort: 'Enter at least { $min } characters.',
   passphrasesDiffer: 'Passphrases don’t match.',
   earlierStay: 'Existing backups stay unchanged in their folder until you delete them.',
+  askEncryption: 'This computer is encrypted, but its backups aren’t.',
+  addPassphrase: 'Add passphrase…',
+  keepUnencrypted: 'Keep unencrypted',
+  askPlain: 'Your backups are now encrypted. Earlier backups can still be read without the passphrase.',
+  deletePlain: 'Delete earlier backups…',
+  keepPlain: 'Keep them',
+  deletePlainTitle: 'Delete unencrypted backups?',
+  deletePlainText:
+    'The backups in this location will be permanently deleted, and you won’t be able to restore from those dates. Your encrypted backups will be kept.',
+  deletePlainIncomplete: 'Your latest encrypted backup is incomplete. The earlier backups may contain data it lacks.',
+  deletePlainConfirm: 'Delete permanently',
+  plainDeleted: 'Unencrypted backups deleted.',
   folderNeeded: 'Enter the full path to a folder.',
   save: 'Save and back up',
   listed: `{ $count ->

@@ -343,6 +343,9 @@ test('responses fit the document: daily backups', TIMEOUT, async () => {
   await send('GET /v1/backups/list');
   await send('GET /v1/status');
   await send('POST /v1/backups/restore', { body: { file: last.file, dryRun: true } });
+  await send('PUT /v1/backups', { body: { passphrase: 'quince and medlar' } });
+  await send('POST /v1/backups/run');
+  await send('POST /v1/backups/plain', { body: { action: 'delete' } });
   await send('DELETE /v1/backups');
 });
 

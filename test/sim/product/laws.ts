@@ -395,7 +395,7 @@ export async function checkBackup(world: World): Promise<void> {
 /** Returns the backup's file. */
 export async function backUp(world: World, device: Device, step: number): Promise<string> {
   const api = apiOf(device);
-  await api.setBackups({ dir: join(world.team.dir, `backup-${step}`) });
+  await api.setBackups({ dir: join(world.team.dir, `backup-${step}`), passphrase: null });
   const { last, error } = await api.runBackup({});
   await api.stopBackups({});
   demand(last !== null && (last.complete || !world.isWhole), 'backup', () => error?.message ?? 'it is incomplete');

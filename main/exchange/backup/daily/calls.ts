@@ -45,6 +45,21 @@ export const DAILY_BACKUP_CALLS = defineCalls<BackupHost>()({
       return backups.state();
     },
   },
+  answerPlainBackups: {
+    needs: 'reader',
+    params: v.strictObject({ action: v.picklist(['delete', 'keep']) }),
+    http: {
+      method: 'POST',
+      path: '/v1/backups/plain',
+      summary: 'Delete or keep the earlier unencrypted backups',
+      errors: ['NOT_FOUND'],
+      body: withoutPhrases,
+    },
+    async handle({ backups }, { action }) {
+      await backups.answerPlain(action);
+      return backups.state();
+    },
+  },
   runBackup: {
     needs: 'reader',
     params: v.strictObject({ waitMs: optional(timeoutMs) }),

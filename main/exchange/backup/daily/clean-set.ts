@@ -1,11 +1,11 @@
-/** Removes files from a set. It removes only files that have the set's own names, and backups only with a receipt. */
+/** Removes files from a set. It removes only files that have the set's own names, and thins only backups with a receipt. */
 import { createReadStream } from 'node:fs';
-import { readdir, rm, stat } from 'node:fs/promises';
+import { readdir, rm, rmdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { syncFolder, TEMPORARY_NAME } from '../../../base/disk/durable.ts';
 import { hashOfFile, unlessMissing } from '../../../base/disk/local-file.ts';
 import { splitLines } from '../../../base/formats/json-lines.ts';
-import { listStoredBackups, type StoredBackup } from './backup-set.ts';
+import { listStoredBackups, markerFile, type StoredBackup } from './backup-set.ts';
 import type { Cipher } from './cipher.ts';
 import { backupNameOf, CONTENTS_DIR, BACKUP_INDEX_DIR, PART_NAME, partListPath } from './layout.ts';
 import { readBackupLines } from './stored-parts.ts';
@@ -52,6 +52,18 @@ export async function removeUnused(set: string, cipher: Cipher, signal: AbortSig
     for (const shard of shards.filter(isInPass))
       await removeFrom(join(set, CONTENTS_DIR, shard), (name) => PART_NAME.test(name) && !used.has(name));
   }
+}
+
+/** Removes a whole set. Other people's files stay, with the folders that hold them. It can be repeated after a failure. */
+export async function removeSet(set: string, cipher: Cipher, signal: AbortSignal): Promise<void> {
+  for (const { file } of await listStoredBackups(set)) await rm(file, { force: true });
+  await syncFolder(set);
+  await removeUnused(set, cipher, signal);
+  const [contents, index] = [join(set, CONTENTS_DIR), join(set, BACKUP_INDEX_DIR)];
+  const shards = (await listNamesOrEmpty(contents)).filter((name) => SHARD.test(name));
+  await markerFile(set).remove();
+  for (const folder of [...shards.map((name) => join(contents, name)), contents, index, set])
+    if ((await unlessMissing(readdir(folder)))?.length === 0) await rmdir(folder);
 }
 
 interface PartList {

@@ -1,5 +1,6 @@
 /** Backs up the team each day into a folder of this device. Runs and changes of the settings take turns. */
 import { createHash } from 'node:crypto';
+import { join } from 'node:path';
 import { isActive } from '../../../../p2p/index.ts';
 import { mayHoldWrites } from '../../../base/engine/access.ts';
 import { ApiError, errorWithPhrase } from '../../../contract/api-error.ts';
@@ -41,7 +42,8 @@ export class DailyBackups {
   readonly #init: DailyBackupsInit;
   readonly #file: SavedFile<BackupSettings>;
   #settings: BackupSettings | undefined;
-  #error: ApiError | undefined;
+  #isUnreadable = false;
+  /** Consecutive failures in the present set. */
   #failures = 0;
   #endedMs = -Infinity;
   #checkedWallMs: number;
@@ -66,18 +68,22 @@ export class DailyBackups {
   async resume(): Promise<void> {
     const read = await this.#file.read();
     this.#use(savedValueOrUndefined(read));
+    if (this.#settings?.failure !== undefined) this.#failures = 1;
     if ('value' in read || read.problem === 'missing') return;
     this.#scope.log('warn', 'The backup settings cannot be read.', { problem: read.problem, err: read.cause });
-    this.#error = new ApiError('INTERNAL', t.phrase('settingsUnreadable'));
+    this.#isUnreadable = true;
   }
 
   state(): BackupState {
     const { dir = null, keep = KEEP_DEFAULT, key } = this.#settings ?? {};
     const error = this.#problem();
+    const plainSets = this.#plainSets();
     return {
       dir,
       keep,
       encrypted: key !== undefined,
+      ...(this.#needsChoice() && { needsChoice: true }),
+      ...(plainSets.length > 0 && { plainSets }),
       last: this.#last() ?? null,
       ...(this.#running && { running: { keys: this.#running.keys } }),
       ...(error && { error: errorWithPhrase(error) }),
@@ -91,6 +97,8 @@ export class DailyBackups {
     return {
       at: this.#last()?.at ?? null,
       isRunning: this.#running !== undefined,
+      ...(this.#own() !== undefined && this.#needsChoice() && { question: 'encryption' }),
+      ...(this.#plainSets().length > 0 && { question: 'plainSets' }),
       ...(warning && { problem: warning.problem, warning: warning.text.text }),
     };
   }
@@ -100,45 +108,39 @@ export class DailyBackups {
   }
 
   /** @throws ApiError `BAD_REQUEST`, `NO_TEAM`. */
-  configure({ dir: chosen, keep, passphrase }: Params<'setBackups'>): Promise<void> {
+  configure(choice: Params<'setBackups'>): Promise<void> {
     const team = this.#team();
+    const { dir, keep, passphrase } = choice;
     return this.#change(async () => {
-      const present = this.#settings;
-      const dir = chosen ?? present?.dir;
-      if (dir === undefined) throw new ApiError('BAD_REQUEST', 'dir is missing');
-      if (present !== undefined && chosen === undefined && passphrase === undefined)
-        return { ...present, keep: keep ?? present.keep };
-      const owner = ownerOf(team);
-      const { set, key, isNew } = await (
-        await import('./set-up.ts')
-      ).prepareSet({
-        dir,
-        isChosen: chosen !== undefined,
-        dataDir: this.#init.dataDir,
-        owner,
-        names: { team: team.name, device: team.deviceName },
-        passphrase,
-        present,
-      });
-      const isSame = present?.dir === dir && present.set === set && !isNew;
-      const history = isSame ? present : { since: new Date(this.#scope.clock.wallMs()).toISOString() };
-      if (!isSame) this.#forgetFailures();
+      const own = this.#own();
+      if (passphrase === undefined && dir !== undefined && dir !== own?.dir && this.#needsChoice())
+        throw new ApiError('BAD_REQUEST', t.phrase('choiceNeeded'));
       return {
-        format: BACKUP_SETTINGS_FORMAT,
-        ...history,
-        owner,
-        dir,
-        set,
-        key,
-        keep: keep ?? present?.keep ?? KEEP_DEFAULT,
+        ...(await this.#chooseSet(team, choice)),
+        keep: keep ?? this.#settings?.keep ?? KEEP_DEFAULT,
+        isPlainChosen: passphrase === undefined ? own?.isPlainChosen : passphrase === null && this.#isEncrypted(),
       };
     });
   }
 
   /** Leaves the backups in their folder. */
-  async switchOff(): Promise<void> {
-    await this.#change(() => Promise.resolve(undefined));
-    this.#forgetFailures();
+  switchOff(): Promise<void> {
+    return this.#change(() => Promise.resolve(undefined));
+  }
+
+  /** @throws ApiError if a set cannot be deleted. It is then still offered, and the others are deleted. */
+  answerPlain(action: Params<'answerPlainBackups'>['action']): Promise<void> {
+    if (this.#plainSets().length === 0) throw new ApiError('NOT_FOUND', t.phrase('noPlainSets'));
+    this.#running?.abort.abort();
+    return this.#queue.run(async () => {
+      const settings = this.#settings;
+      if (settings === undefined || this.#plainSets().length === 0) return;
+      if (action === 'keep') return this.#save({ ...settings, plainSets: [] });
+      if (this.#restores > 0) throw new ApiError('OVERLOADED', t.phrase('restoring'));
+      const failed = await (await import('./plain-sets.ts')).deletePlainSets(settings, this.#scope.signal);
+      await this.#save({ ...settings, plainSets: [...failed.keys()] });
+      if (failed.size > 0) throw [...failed.values()][0];
+    });
   }
 
   /** Resolves when a run that began after this call has ended, or after `waitMs`. `state()` has its failure. */
@@ -164,7 +166,7 @@ export class DailyBackups {
       wallMs,
       restedMs: clock.nowMs() - this.#endedMs,
       failures: this.#failures,
-      isFolderMissing: this.#error?.code === 'NOT_FOUND',
+      isFolderMissing: this.#settings.failure?.code === 'NOT_FOUND',
       haveMissedReturned: haveReturned(this.#settings, offline, wallMs),
     };
     if (isDue(this.#settings.last, now)) await this.#enqueueRun();
@@ -189,12 +191,32 @@ export class DailyBackups {
     return this.#settings !== undefined && team !== undefined && this.#settings.owner !== ownerOf(team);
   }
 
+  #own(): BackupSettings | undefined {
+    return this.#isForeign() ? undefined : this.#settings;
+  }
+
   #last(): LastBackup | undefined {
-    return this.#isForeign() ? undefined : this.#settings?.last;
+    return this.#own()?.last;
+  }
+
+  #isEncrypted(): boolean {
+    return this.#scope.files.key !== undefined;
+  }
+
+  #needsChoice(): boolean {
+    return this.#isEncrypted() && this.#settings?.key === undefined && this.#own()?.isPlainChosen !== true;
+  }
+
+  /** Empty until the present set has a verified, encrypted backup. */
+  #plainSets(): readonly string[] {
+    return this.#settings?.key === undefined || this.#last() === undefined ? [] : (this.#settings.plainSets ?? []);
   }
 
   #problem(): ApiError | undefined {
-    return this.#isForeign() ? new ApiError('BAD_REQUEST', t.phrase('otherTeam')) : this.#error;
+    if (this.#isUnreadable) return new ApiError('INTERNAL', t.phrase('settingsUnreadable'));
+    if (this.#isForeign()) return new ApiError('BAD_REQUEST', t.phrase('otherTeam'));
+    const failure = this.#settings?.failure;
+    return failure && new ApiError(failure.code, failure.phrase ?? failure.message);
   }
 
   #use(settings: BackupSettings | undefined): void {
@@ -203,14 +225,57 @@ export class DailyBackups {
     if (settings !== undefined) this.#cancelChecks = this.#scope.every(CHECK_MS, () => void this.check());
   }
 
+  /** Needs the drive only if the folder or the key changes. */
+  async #chooseSet(
+    team: BackupTeam,
+    { dir: chosen, passphrase }: Params<'setBackups'>,
+  ): Promise<Omit<BackupSettings, 'keep'>> {
+    const present = this.#settings;
+    const dir = chosen ?? present?.dir;
+    if (dir === undefined) throw new ApiError('BAD_REQUEST', 'dir is missing');
+    const keepsKey = passphrase === undefined || (passphrase === null && present?.key === undefined);
+    if (present !== undefined && chosen === undefined && keepsKey) return present;
+    const owner = ownerOf(team);
+    const { set, key, isNew } = await (
+      await import('./set-up.ts')
+    ).prepareSet({
+      dir,
+      isChosen: chosen !== undefined,
+      dataDir: this.#init.dataDir,
+      owner,
+      names: { team: team.name, device: team.deviceName },
+      passphrase,
+      present,
+    });
+    if (present?.dir === dir && present.set === set && !isNew) return { ...present, key };
+    this.#failures = 0;
+    const own = this.#own();
+    return {
+      format: BACKUP_SETTINGS_FORMAT,
+      owner,
+      dir,
+      set,
+      key,
+      since: new Date(this.#scope.clock.wallMs()).toISOString(),
+      plainSets: plainSetsOf(own).filter((path) => path !== join(dir, set)),
+      failure: own?.failure,
+    };
+  }
+
   /** Cancels the current run, which has the old settings. */
   #change(next: () => Promise<BackupSettings | undefined>): Promise<void> {
     this.#running?.abort.abort();
     return this.#queue.run(async () => {
       const settings = await next();
-      await (settings === undefined ? this.#file.remove() : this.#file.write(settings));
+      await (settings === undefined ? this.#file.remove() : this.#save(settings));
+      this.#isUnreadable = false;
       this.#use(settings);
     });
+  }
+
+  async #save(settings: BackupSettings): Promise<void> {
+    await this.#file.write({ ...settings, format: BACKUP_SETTINGS_FORMAT });
+    this.#settings = settings;
   }
 
   #enqueueRun(): Promise<void> {
@@ -242,7 +307,7 @@ export class DailyBackups {
         isRestoring: () => this.#restores > 0,
       });
     } catch (error) {
-      if (!signal.aborted) this.#fail(error);
+      if (!signal.aborted) await this.#fail(settings, error);
     } finally {
       this.#running = undefined;
       if (!signal.aborted) this.#endedMs = clock.nowMs();
@@ -250,28 +315,38 @@ export class DailyBackups {
   }
 
   async #record(settings: BackupSettings, last: WrittenBackup): Promise<void> {
-    const { log } = this.#scope;
-    this.#settings = { ...settings, ...coverageAfter(settings, last) };
-    this.#forgetFailures();
-    log('info', 'A backup was written and verified.', { file: last.file, complete: last.complete });
-    // The backup is good even if the data folder's disk is full.
-    await this.#file
-      .write(this.#settings)
-      .catch((error: unknown) => log('warn', 'The time of the last backup could not be saved.', { err: error }));
-  }
-
-  #forgetFailures(): void {
-    this.#error = undefined;
+    const plainSets =
+      settings.key === undefined ? settings.plainSets : await (await import('./plain-sets.ts')).findPlainSets(settings);
     this.#failures = 0;
+    this.#scope.log('info', 'A backup was written and verified.', { file: last.file, complete: last.complete });
+    await this.#saveOutcome({ ...settings, ...coverageAfter(settings, last), plainSets, failure: undefined });
   }
 
-  #fail(thrown: unknown): void {
-    const error = thrown instanceof ApiError ? thrown : new ApiError('INTERNAL', t.phrase('unexpected'));
-    // A missing drive fails at every check.
-    if (error.message !== this.#error?.message) this.#scope.log('warn', 'A backup failed.', { err: thrown });
-    this.#error = error;
+  async #fail(settings: BackupSettings, thrown: unknown): Promise<void> {
+    const failure = errorWithPhrase(
+      thrown instanceof ApiError ? thrown : new ApiError('INTERNAL', t.phrase('unexpected')),
+    );
     this.#failures += 1;
+    // A missing drive fails at every check.
+    if (failure.message === settings.failure?.message) return;
+    this.#scope.log('warn', 'A backup failed.', { err: thrown });
+    await this.#saveOutcome({ ...settings, failure });
   }
+
+  /** The outcome of a run counts even if the data folder's disk is full. */
+  async #saveOutcome(settings: BackupSettings): Promise<void> {
+    this.#settings = settings;
+    await this.#save(settings).catch((error: unknown) =>
+      this.#scope.log('warn', 'The outcome of the last backup could not be saved.', { err: error }),
+    );
+  }
+}
+
+/** The unencrypted sets that remain when another set replaces that of `settings`. */
+function plainSetsOf(settings: BackupSettings | undefined): readonly string[] {
+  if (settings === undefined) return [];
+  const { dir, set, key, last, plainSets = [] } = settings;
+  return key === undefined && last !== undefined ? [...plainSets, join(dir, set)] : plainSets;
 }
 
 function ownerOf({ id, memberId }: BackupTeam): string {

@@ -22,6 +22,7 @@ export const CONTENTS_DIR = 'contents';
 export const AGE_EXTENSION = '.age';
 export const PART_NAME = /^[0-9a-f]{64}(?:\.age)?$/;
 
+const OWNER_CHARS = 16;
 const BACKUP_NAME = /^(ringleaf-(\d{4}-\d\d-\d\d)-(\d{4,9}))\.jsonl(?:\.age)?$/;
 
 export interface BackupName {
@@ -36,6 +37,11 @@ export interface BackupName {
 export function backupNameOf(fileName: string): BackupName | undefined {
   const [, stem, day, sequence] = BACKUP_NAME.exec(fileName) ?? [];
   return stem === undefined || day === undefined ? undefined : { stem, day, sequence: Number(sequence) };
+}
+
+/** The name of an owner's unencrypted set. The names of its encrypted sets begin with it. */
+export function plainSetName(owner: string): string {
+  return SET_PREFIX + owner.slice(0, OWNER_CHARS);
 }
 
 export function stemOf(wallMs: number, sequence: number): string {

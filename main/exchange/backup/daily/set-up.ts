@@ -14,7 +14,7 @@ import {
   listBackupSets,
   type Marker,
 } from './backup-set.ts';
-import { BACKUP_KEY_FILE, SET_FORMAT, SET_PREFIX } from './layout.ts';
+import { BACKUP_KEY_FILE, plainSetName, SET_FORMAT } from './layout.ts';
 import { explained } from './run.ts';
 import type { BackupSettings } from './settings.ts';
 
@@ -84,7 +84,7 @@ async function keyFor({ dir, owner, passphrase, present }: SetChoice): Promise<K
 async function earlierIdentity(dir: string, owner: string, passphrase: string): Promise<string | undefined> {
   const { unlockIdentity } = await import('./age.ts');
   for (const set of await listBackupSets(dir)) {
-    if (!basename(set).startsWith(`${setName(owner, undefined)}-`)) continue;
+    if (!basename(set).startsWith(`${plainSetName(owner)}-`)) continue;
     const identity = await readFile(join(set, BACKUP_KEY_FILE))
       .then((file) => unlockIdentity(file, passphrase))
       .catch(() => undefined);
@@ -95,7 +95,7 @@ async function earlierIdentity(dir: string, owner: string, passphrase: string): 
 
 /** Each owner and each identity has its own set, so a run never meets files that it does not understand. */
 function setName(owner: string, identity: string | undefined): string {
-  const plain = SET_PREFIX + owner.slice(0, 2 * TAG_CHARS);
+  const plain = plainSetName(owner);
   return identity === undefined
     ? plain
     : `${plain}-${createHash('sha256').update(identity).digest('hex').slice(0, TAG_CHARS)}`;
