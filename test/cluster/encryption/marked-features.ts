@@ -244,7 +244,7 @@ export const FEATURES: Readonly<Record<string, (use: Use) => Promise<void>>> = {
   },
 
   async backups({ dir, call }) {
-    await call('setBackups', { dir });
+    await call('setBackups', { dir, passphrase: null });
     const { last } = await call('runBackup', {});
     await call('restoreBackup', { file: last?.file ?? '' });
   },
@@ -313,7 +313,7 @@ export const UNMARKED_CALLS: Readonly<Record<string, string>> = {
     resolveIds linkingRows previewDeletion resolveLinks
     readInvite removalRisk commandLine sayMerging unsyncedChanges`,
   'stop or remove what another call has started': `removeExpiry stopJob stopMirror stopExport stopBackups
-    stopFolderExport stopFileImport stopTeamCopy withdrawInvite discardKept removeTeam removePhone removePhoneTls
+    answerPlainBackups stopFolderExport stopFileImport stopTeamCopy withdrawInvite discardKept removeTeam removePhone removePhoneTls
     revokeToken forgetAddress`,
   'write where a call above writes': `changeSchema takeComments takeTeamReminders answerMirror releaseMirrorFile answerEverywhere
     keepEverything limitLocalCopies changePhone setPhoneTls repair`,
