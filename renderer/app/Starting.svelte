@@ -1,10 +1,11 @@
 <script lang="ts">
-  import { Unplug } from '@lucide/svelte';
+  import { KeyRound, Unplug } from '@lucide/svelte';
   import Button from '../ui/controls/Button.svelte';
   import EmptyState from '../ui/feedback/EmptyState.svelte';
   import Spinner from '../ui/feedback/Spinner.svelte';
   import { getApp } from '../context/app.svelte.ts';
   import { isRemotePage } from '../client/connection-text.ts';
+  import { lacksToken } from '../client/preconnect.ts';
   import Leaf from '../ui/Leaf.svelte';
   import { t } from './messages.ts';
 
@@ -20,7 +21,11 @@
 
 <main class="opening" data-testid="starting">
   <h1 class="visually-hidden">Ringleaf</h1>
-  {#if failed}
+  {#if failed && lacksToken()}
+    <EmptyState title={t('noToken')} text={t('noTokenText')}>
+      {#snippet icon()}<KeyRound />{/snippet}
+    </EmptyState>
+  {:else if failed}
     <EmptyState
       title={app.connectionLostText.slice(0, -1)}
       text={app.error ?? (isRemote ? t('startFailedOnPhone') : t('startFailed'))}

@@ -102,6 +102,9 @@ export default {
       'Prüfen Sie, ob der Computer eingeschaltet und im selben Netzwerk ist. Die Verbindung wird automatisch erneut versucht.',
     startFailed:
       'Die Verbindung wird automatisch erneut versucht. Falls das Problem bestehen bleibt, starten Sie Ringleaf neu.',
+    noToken: 'Token erforderlich',
+    noTokenText:
+      'Ergänzen Sie die Adresse um ?token= und das Token aus der Datei http-token im Datenordner von Ringleaf.',
     tryAgainNow: 'Erneut versuchen',
     starting: 'Ringleaf wird gestartet',
 

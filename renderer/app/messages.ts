@@ -96,6 +96,8 @@ export const t = translator('app', {
 
   startFailedOnPhone: 'Check that the computer is on and connected to the same network. Retrying automatically…',
   startFailed: 'Retrying automatically. If the problem continues, restart Ringleaf.',
+  noToken: 'Token required',
+  noTokenText: 'Add ?token= to the address, followed by the token from the file http-token in Ringleaf’s data folder.',
   tryAgainNow: 'Try again',
   starting: 'Starting Ringleaf',
 

@@ -66,6 +66,11 @@ export function socketUrl(): string {
   return url.href;
 }
 
+/** Whether this is a browser's page whose address had no token. */
+export function lacksToken(): boolean {
+  return window.ringleaf?.desktop !== true && !isPhonePage() && sessionStorage.getItem(TOKEN) === null;
+}
+
 export function preconnect(): void {
   // The desktop app uses a MessagePort, and a phone must send nothing before it has proved its key.
   if (window.ringleaf?.desktop === true || isPhonePage()) return;

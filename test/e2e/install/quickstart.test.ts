@@ -69,6 +69,8 @@ async function startMachine(number: number): Promise<Machine> {
   const { pid, ui } = await readyLine(child);
   const exited = new Promise<void>((resolve) => child.once('exit', () => resolve()));
   const page = await (await newContext(stage.browser)).newPage();
+  await page.goto(ui);
+  await page.getByText('Token required').waitFor();
   await page.goto(`${ui}?token=${readFileSync(join(dataDir, 'http-token'), 'utf8').trim()}`);
   const stop = async (): Promise<void> => {
     process.kill(pid, 'SIGTERM');
