@@ -1,6 +1,6 @@
 /** This device's membership status, as data and as a message. */
 import { isActive } from '../../p2p/index.ts';
-import { toRemovedBy, whoIn } from '../base/engine/outcomes.ts';
+import { toBy, toIso, whoIn } from '../base/engine/outcomes.ts';
 import type { MembershipInfo } from '../contract/index.ts';
 import { formatAuthor } from '../base/formats/author.ts';
 import type { Engine } from '../base/engine/engine.ts';
@@ -10,7 +10,8 @@ import { t } from '../shared/messages/membership.ts';
 export function membershipOf(engine: Engine): MembershipInfo {
   const { status, removal } = engine.standing();
   if (removal === undefined || isActive(status)) return { status, removed: null };
-  return { status, removed: toRemovedBy(removal, whoIn(engine)) };
+  const { by, at } = removal;
+  return { status, removed: { ...toBy(by, whoIn(engine)), at: at === undefined ? null : toIso(at) } };
 }
 
 export function removedPhrase({ removed }: MembershipInfo): Phrase {

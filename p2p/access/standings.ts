@@ -20,6 +20,8 @@ export interface Standing {
   /** The statement that gave the member this access. */
   readonly setBy: Statement;
   readonly isRemoved: boolean;
+  /** The signer of the first removal. Absent if the member was removed before access was switched on. */
+  readonly removedBy?: MemberId;
   /** The member was in the team before access was switched on. */
   readonly isEarlier: boolean;
   /** The latest grant that made the member a reader, even if it has been promoted since. */
@@ -70,7 +72,9 @@ function grant(draft: Draft, statement: StatementOf<'grant'>, graph: StatementGr
 
 function remove(draft: Draft, member: MemberId, statement: Statement): void {
   if (isLastAdmin(draft, member)) return;
-  draft.set(member, { ...(draft.get(member) ?? firstStanding(statement)), isRemoved: true });
+  const before = draft.get(member) ?? firstStanding(statement);
+  const isFirst = statement.kind === 'remove' && !before.isRemoved;
+  draft.set(member, { ...before, isRemoved: true, ...(isFirst && { removedBy: statement.by }) });
 }
 
 function resign(draft: Draft, statement: StatementOf<'resign'>): void {

@@ -84,7 +84,7 @@
     {t('readOnly', { reason: failureText(app.status.disk.readOnly) })}
   </Banner>
 {/if}
-{#if app.status?.teamAccess.enabled === true || app.isReader}
+{#if (app.status?.teamAccess.enabled === true || app.isReader) && !app.isRemoved}
   {#await import('../status/access/ReaderBanner.svelte') then { default: ReaderBanner }}<ReaderBanner
       {archive}
     />{/await}

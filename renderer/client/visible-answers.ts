@@ -16,7 +16,7 @@ import type {
   MemberInfo,
   NeighbourInfo,
   NeighboursInfo,
-  RemovedBy,
+  OwnRemoval,
   Result,
   Sibling,
   Status,
@@ -127,7 +127,7 @@ function member(answer: MemberInfo): MemberInfo {
   };
 }
 
-function removal(removed: RemovedBy | null): RemovedBy | null {
+function removal<T extends OwnRemoval>(removed: T | null): T | null {
   return removed === null ? null : { ...removed, byName: visible(removed.byName), byPerson: orNull(removed.byPerson) };
 }
 

@@ -9,8 +9,9 @@ export interface Restricted {
   readonly needs?: Exclude<Access, 'reader'> | undefined;
 }
 
-/** A read-only phone is a reader. While access is off, every device is an administrator. */
+/** A read-only phone and a removed device are readers. While access is off, every other device is an administrator. */
 export function accessOf(status: Status | null): Access {
+  if (status?.membership?.status === 'removed') return 'reader';
   return status?.teamAccess?.own ?? 'admin';
 }
 

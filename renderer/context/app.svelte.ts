@@ -97,7 +97,11 @@ export class App {
   members = $state.raw<readonly MemberInfo[]>([]);
   /** The device's other teams. The switcher, which loads lazily, keeps them current. */
   otherTeams = $state.raw<readonly LocalTeam[]>([]);
-  readonly copyTargets = $derived(this.otherTeams.filter(({ membership }) => (membership ?? 'removed') !== 'removed'));
+  readonly isRemoved = $derived(this.status?.membership?.status === 'removed');
+  /** The other teams that this device is a member of. */
+  readonly joinedTeams = $derived(this.otherTeams.filter(({ membership }) => (membership ?? 'removed') !== 'removed'));
+  /** A removed device cannot send anything to another team. */
+  readonly copyTargets = $derived(this.isRemoved ? [] : this.joinedTeams);
   /** This window's team is locked, has failed to start, or was taken off the list. */
   isTeamDown = $state(false);
   #withNotes = $state.raw<readonly string[] | null>(null);
@@ -130,7 +134,7 @@ export class App {
   readonly isReader = $derived(this.access === 'reader');
   /** Whether this window may change the team's devices and settings. */
   readonly isAdmin = $derived(this.access === 'admin');
-  readonly canInvite = $derived(this.isAdmin && !this.isPhone && this.status?.membership?.status !== 'removed');
+  readonly canInvite = $derived(this.isAdmin && !this.isPhone);
   /** Whether this is the team's only device, as in "Only me". */
   readonly isAlone = $derived(this.status?.counts.members === 1);
   /** The message to show while the connection is lost. */

@@ -345,11 +345,11 @@ export function toInviteInfo(
   };
 }
 
-export function toRemovedBy({ by, at }: Removal, whoIs: WhoIs): RemovedBy {
+function toRemovedBy({ by, at }: Removal, whoIs: WhoIs): RemovedBy {
   return { ...toBy(by, whoIs), at: toIso(at) };
 }
 
-function toBy(by: MemberId, whoIs: WhoIs): Omit<RemovedBy, 'at'> {
+export function toBy(by: MemberId, whoIs: WhoIs): Omit<RemovedBy, 'at'> {
   const { name, person } = whoIs(by);
   return { by, byName: name, byPerson: person };
 }

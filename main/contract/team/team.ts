@@ -168,11 +168,20 @@ export interface RemovedBy {
   readonly at: string;
 }
 
+/** Who removed this device, and when. */
+export interface OwnRemoval {
+  readonly by: string;
+  readonly byName: string;
+  readonly byPerson: string | null;
+  /** ISO 8601, by the remover's clock. With access on, a device may learn only who removed it, and this is `null`. */
+  readonly at: string | null;
+}
+
 /** This device's membership status. */
 export interface MembershipInfo {
   readonly status: MemberStatus;
-  /** `null` unless removed, and also if the removal follows from the inviter's earlier removal. */
-  readonly removed: RemovedBy | null;
+  /** `null` unless removed, and also if the device is out only because its inviter could no longer admit it. */
+  readonly removed: OwnRemoval | null;
 }
 
 /** The progress of leaving, which continues in the background and survives restarts. */

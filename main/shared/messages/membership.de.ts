@@ -12,7 +12,7 @@ export default {
     removedBy:
       'Dieses Gerät wurde von { $name } aus dem Team entfernt. Sie können seine Daten weiter lesen und exportieren. Für einen erneuten Beitritt benötigen Sie eine neue Einladung.',
     removedWithInviter:
-      'Dieses Gerät ist nicht mehr im Team, weil das einladende Gerät bereits entfernt worden war. Sie können seine Daten weiter lesen und exportieren. Für einen erneuten Beitritt benötigen Sie eine neue Einladung.',
+      'Dieses Gerät ist nicht mehr im Team, weil das einladende Gerät bereits entfernt worden war oder nur noch Lesezugriff hatte. Sie können seine Daten weiter lesen und exportieren. Für einen erneuten Beitritt benötigen Sie eine neue Einladung.',
     leaveWaiting:
       'Dieses Gerät verlässt das Team, sobald genügend Geräte seine Daten haben. Es wartet auf: { $names }. Die Geräte müssen online sein und freien Speicherplatz haben.',
     foreignRecords:

@@ -10,7 +10,7 @@ export const t = translator('membership', {
   removedBy:
     'This device was removed from the team by { $name }. You can still read and export its data. To rejoin, ask for a new invite.',
   removedWithInviter:
-    'This device is no longer in the team because the device that invited it had already been removed. You can still read and export its data. To rejoin, ask for a new invite.',
+    'This device is no longer in the team because the device that invited it had already been removed or made read-only. You can still read and export its data. To rejoin, ask for a new invite.',
   leaveWaiting:
     'This device will leave the team once enough devices have its data. Waiting for: { $names }. Devices must be online and have free disk space.',
   foreignRecords:

@@ -37,7 +37,6 @@
   const app = getApp();
   const pairingHost = getPairingHost();
   const alone = $derived(members.length === 1);
-  const isOut = $derived(app.status?.membership?.status === 'removed');
   const phones = liveQuery(app, () => app.client.phones({}), { when: ({ type }) => type === 'phones' });
   const groups = $derived(groupDevices(app.people, members, phones.value?.phones ?? []));
   let mergingInto = $state<string | null>(null);
@@ -51,11 +50,11 @@
 <div class="members">
   {#if app.canInvite && pairingHost.isActive && !isInviting}<div class="pairing outlined"><PairingPanel /></div>{/if}
   <UpdateNotice />
-  {#if !isOut}<SharedMachine />{/if}
+  {#if !app.isRemoved}<SharedMachine />{/if}
   <div class="absent"><AbsentDevices /></div>
   <!-- During a join, every screen has this note among its banners. -->
   {#if app.status?.membership?.status !== 'joining'}<div class="absent"><AwaitedDevices /></div>{/if}
-  {#if members.length > 1 && !isOut}<FileAvailability />{/if}
+  {#if members.length > 1 && !app.isRemoved}<FileAvailability />{/if}
   {#if app.members.length === 0}
     <Unanswered
       waiting={t('membersLoading')}
@@ -81,9 +80,9 @@
       </PersonCard>
     {/each}
   </ul>
-  {#if !isOut}<PersonQuestion />{/if}
+  {#if !app.isRemoved}<PersonQuestion />{/if}
   {#if former.length > 0}<FormerMembers members={former} />{/if}
-  {#if alone && !isOut}
+  {#if alone && !app.isRemoved}
     <!-- The wrapper keeps the empty state from filling the page, since more content follows. -->
     <div class="alone">
       <EmptyState title={t('alone')} text={t('aloneText')}>
@@ -91,7 +90,7 @@
       </EmptyState>
     </div>
   {/if}
-  {#if !isOut}<AccessSection /><PhoneSection list={phones} />{/if}
+  {#if !app.isRemoved}<AccessSection /><PhoneSection list={phones} />{/if}
 </div>
 {#if mergingInto !== null}<MergeDialog to={mergingInto} onClose={() => (mergingInto = null)} />{/if}
 

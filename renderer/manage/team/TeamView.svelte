@@ -32,18 +32,16 @@
   const isFormer = (member: MemberInfo): boolean => member.status === 'left' || member.status === 'removed';
   const members = $derived(app.members.filter((member) => !isFormer(member)));
   const former = $derived(app.members.filter(isFormer));
-  const isOut = $derived(app.status?.membership?.status === 'removed');
-  const canAdmit = $derived(app.isAdmin && !isOut);
   const alive = $derived(members.filter((member) => member.liveness === 'alive' || member.indirect).length);
   const ringView = () => import('../../status/diagnostics/RingView.svelte');
   let renaming = $state.raw<TeamNames | null>(null);
 
   /** Used for the count of open invitations. */
-  const invitations = liveQuery(app, async () => (canAdmit ? await app.client.invites({}) : []), {
+  const invitations = liveQuery(app, async () => (app.isAdmin ? await app.client.invites({}) : []), {
     when: ({ type }) => type === 'members',
   });
   /** Refresh when an overlay closes, because it may have created or withdrawn an invitation. */
-  $effect(() => void (app.overlays.open === null && canAdmit && invitations.refresh()));
+  $effect(() => void (app.overlays.open === null && app.isAdmin && invitations.refresh()));
   const open = $derived(invitations.value?.filter(({ used }) => used === null).length ?? 0);
 
   function startRename(): void {
@@ -56,8 +54,8 @@
   function onkeydown(event: KeyboardEvent): void {
     if (!isForScreen(app, event)) return;
     const key = shortcutKey(event);
-    if (key === 'i' && canAdmit) app.overlays.show('invite');
-    else if (key === 'a' && canAdmit) app.overlays.show('invitations');
+    if (key === 'i' && app.isAdmin) app.overlays.show('invite');
+    else if (key === 'a' && app.isAdmin) app.overlays.show('invitations');
     else if (key === 'd') app.overlays.show('doctor');
     else return;
     event.preventDefault();
@@ -65,19 +63,12 @@
 
   $effect(() =>
     app.actions.offer([
-      {
-        id: 'rename-team',
-        label: t('renameAction'),
-        detail: t('team'),
-        needs: 'admin',
-        can: () => !isOut,
-        run: startRename,
-      },
+      { id: 'rename-team', label: t('renameAction'), detail: t('team'), needs: 'admin', run: startRename },
       {
         id: 'leave-team',
         label: t('leaveAction'),
         detail: t('team'),
-        can: () => !isOut,
+        can: () => !app.isRemoved,
         run: () => departure.ask({ kind: 'leave' }),
       },
     ]),
@@ -91,7 +82,7 @@
     <div>
       <div class="inline-s">
         <h1 class="screen-title">{app.teamTitle}</h1>
-        {#if canAdmit}
+        {#if app.isAdmin}
           <IconButton label={t('renameAction')} data-testid="rename-team" onclick={startRename}>
             <Pencil aria-hidden="true" />
           </IconButton>
@@ -105,7 +96,7 @@
       <Button variant="ghost" data-testid="open-doctor" onclick={() => app.overlays.show('doctor')}>
         <Stethoscope aria-hidden="true" />{t('connectionHelp')}
       </Button>
-      {#if isOut}
+      {#if app.isRemoved}
         <Button variant="primary" data-testid="rejoin" onclick={() => app.overlays.show('rejoin')}>
           <UserPlus aria-hidden="true" />{t('rejoin')}
         </Button>
@@ -113,7 +104,7 @@
         <Button variant="ghost" data-testid="leave-team" onclick={() => departure.ask({ kind: 'leave' })}>
           <LogOut aria-hidden="true" />{t('leaveButton')}
         </Button>
-        {#if canAdmit}
+        {#if app.isAdmin}
           <Button variant="ghost" data-testid="open-invitations" onclick={() => app.overlays.show('invitations')}>
             <MailOpen aria-hidden="true" />{t('invitations')}{#if open > 0}&nbsp;<Badge
                 tone="info"
