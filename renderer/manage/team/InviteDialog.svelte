@@ -1,16 +1,17 @@
 <script lang="ts">
-  import { Check, Copy, UserCheck } from '@lucide/svelte';
-  import { onDestroy } from 'svelte';
+  import { Check, Copy, Link, UserCheck } from '@lucide/svelte';
+  import { onDestroy, tick } from 'svelte';
+  import type { Access } from '../../../main/contract/index.ts';
   import { writerOfMember, writerShort } from '../../client/writer.ts';
   import Button from '../../ui/controls/Button.svelte';
   import Dialog from '../../ui/dialogs/Dialog.svelte';
   import ErrorText from '../../ui/feedback/ErrorText.svelte';
   import MemberWords from '../../ui/words/MemberWords.svelte';
-  import Spinner from '../../ui/feedback/Spinner.svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import AccessChoice from '../../status/access/AccessChoice.svelte';
   import { Grant } from '../../status/access/grant.svelte.ts';
   import { Invitation } from './invitation.svelte.ts';
+  import InvitationItem from './InvitationItem.svelte';
   import { getPairingHost } from './pairing-host.svelte.ts';
   import PairingPanel from './PairingPanel.svelte';
   import Later from '../../ui/Lazy.svelte';
@@ -22,14 +23,9 @@
   const pairingHost = getPairingHost();
   const invitation = new Invitation(app.client);
   const grant = new Grant(app);
-  const access = $derived(grant.isPossible ? grant.access : null);
   const isNearby = $derived(pairingHost.isActive);
-  /** A link that was shown may have been sent, so it stays valid during pairing. */
-  let needsLink = $state(false);
-  $effect(() => {
-    if (!isNearby) needsLink = true;
-  });
-  $effect(() => void (needsLink && invitation.replace(access)));
+  let linkRow = $state<HTMLElement>();
+  void invitation.refresh();
   onDestroy(() => pairingHost.change.clearError());
   onDestroy(app.onEvent(({ type }) => void (type === 'members' && invitation.refresh())));
 
@@ -45,7 +41,22 @@
 
   function inviteAnother(): void {
     guest = undefined;
-    if (invitation.used !== null) void invitation.replace(access);
+    void invitation.dismiss();
+  }
+
+  /** A link keeps the permissions that it was created with. */
+  function chooseAccess(access: Access): void {
+    grant.access = access;
+    void invitation.revokeShown();
+  }
+
+  /** Moves the focus to Copy or Create link, if the change has removed or disabled the button that had it. */
+  async function keepFocus(change: Promise<void>): Promise<void> {
+    const focused = document.activeElement;
+    await change;
+    await tick();
+    if (focused?.isConnected !== true || document.activeElement === document.body)
+      linkRow?.querySelector<HTMLElement>('button:last-of-type')?.focus();
   }
 </script>
 
@@ -75,7 +86,7 @@
     {const made = $derived(invitation.made)}
     <div class="stack-s">
       <!-- The row keeps its place without a link, so that changing permissions does not move that control. -->
-      <div class="link">
+      <div class="link" bind:this={linkRow}>
         {#if made !== null}
           <input
             readonly
@@ -84,6 +95,10 @@
             data-testid="invite-link"
             onfocus={(event) => event.currentTarget.select()}
           />
+          <!-- Copy takes the place of Create link, so that a double click revokes nothing. -->
+          <Button data-testid="revoke-invite" onclick={() => void keepFocus(invitation.revokeShown())}>
+            {t('withdraw')}
+          </Button>
           <Button variant="primary" data-testid="copy-invite" onclick={() => void invitation.copy()}>
             {#if invitation.copied}
               <Check aria-hidden="true" />{t('copied')}
@@ -92,36 +107,46 @@
             {/if}
           </Button>
         {:else}
-          <p class="small-print inline-s">
-            {#if invitation.error === null && grant.isPossible}<Spinner />{t('creatingInvite')}{:else}{t('noLink')}{/if}
-          </p>
+          <p class="small-print inline-s">{t('noLink')}</p>
+          <Button
+            variant="primary"
+            busy={invitation.isCreating}
+            disabled={!grant.isPossible}
+            data-autofocus
+            data-testid="create-invite"
+            onclick={() => void keepFocus(invitation.create(grant.access))}
+          >
+            <Link aria-hidden="true" />{t('createLink')}
+          </Button>
         {/if}
       </div>
       <ErrorText error={invitation.error} />
       <p class="online">{t('stayOnline')}</p>
       <p class="small-print">{t('inviteText')}</p>
     </div>
-    <AccessChoice bind:value={grant.access} />
-    {#if made !== null}
-      <div class="ways">
-        {#if app.self !== null}
+    <AccessChoice bind:value={() => grant.access, chooseAccess} />
+    {#if grant.isPossible}
+      <div class={['ways', { coded: made !== null }]}>
+        {#if made !== null && app.self !== null}
           <section class="stack-s" aria-labelledby="own-words">
             <h3 class="form-label" id="own-words">{t('ownWords')}</h3>
             <MemberWords words={app.self.words} large testid="own-words" />
             <OriginalName />
           </section>
         {/if}
-        <div class="picture stack-s">
-          <div class="code">
-            <Later load={qrCode}>
-              {#snippet children(QrCode)}<QrCode
-                  text={invitation.made?.invite ?? ''}
-                  label={t('inviteQrCode')}
-                />{/snippet}
-            </Later>
+        {#if made !== null}
+          <div class="picture stack-s">
+            <div class="code">
+              <Later load={qrCode}>
+                {#snippet children(QrCode)}<QrCode
+                    text={invitation.made?.invite ?? ''}
+                    label={t('inviteQrCode')}
+                  />{/snippet}
+              </Later>
+            </div>
+            <p class="fine-print">{t('inviteByPicture')}</p>
           </div>
-          <p class="fine-print">{t('inviteByPicture')}</p>
-        </div>
+        {/if}
         <div class="nearby stack-s">
           <p class="small-print">{t('nearbyHint')}</p>
           <div>
@@ -136,13 +161,29 @@
           <ErrorText error={pairingHost.change.error} small testid="let-in-error" />
         </div>
       </div>
+    {/if}
+    {#if made !== null}
       <p class="fine-print" role="status" data-testid="invite-expiry">
         <TimeMessage parts={t.rich('inviteExpiry')} at={made.expiresAt} />
-        {t('inviteReplaced')}
+        {t('inviteRevokedByChange')}
         {#if app.status !== null}
           <span data-testid="invite-release">{t('inviteNeedsRelease', { release: app.status.version })}</span>
         {/if}
       </p>
+    {/if}
+    {#if invitation.others.length > 0}
+      <section class="unused stack-s" aria-labelledby="unused-links">
+        <h3 class="form-label" id="unused-links">{t('unusedLinks')}</h3>
+        <ul class="stack-s">
+          {#each invitation.others as invite (invite.inviteId)}
+            <InvitationItem
+              {invite}
+              busy={false}
+              onWithdraw={() => void keepFocus(invitation.revoke(invite.inviteId))}
+            />
+          {/each}
+        </ul>
+      </section>
     {/if}
   {/if}
 </Dialog>
@@ -153,14 +194,15 @@
   }
   .link {
     display: flex;
+    flex-wrap: wrap;
     gap: var(--space-2);
     min-width: 0;
-    min-height: var(--control-height);
   }
   input,
   .link p {
-    flex: 1;
+    flex: 1 1 16rem;
     min-width: 0;
+    min-height: var(--control-height);
     padding: 0 var(--space-3);
     border-radius: var(--radius-m);
     background: var(--bg-sunken);
@@ -179,6 +221,9 @@
     grid-template-columns: minmax(0, 1fr);
     gap: var(--space-4) var(--space-5);
     align-items: start;
+  }
+  .ways,
+  .unused {
     padding-top: var(--space-4);
     border-top: 1px solid var(--line);
   }
@@ -223,7 +268,7 @@
     }
   }
   @media (min-width: 46rem) {
-    .ways {
+    .coded {
       grid-template: auto 1fr / minmax(0, 1fr) 14rem;
     }
     /* Keeps “Add a nearby device” on the left, because its confirmation appears on the right. */

@@ -1,4 +1,4 @@
-/** Creates an invitation, and learns who used it. */
+/** Creates an invite link, learns who used it, and lists this device's other unused links. */
 import type { Access, InviteInfo, NewInvite } from '../../../main/contract/index.ts';
 import { SerialQueue } from '../../../main/shared/serial-queue.ts';
 import { isCode, displayMessageOf, type Client } from '../../client/client.ts';
@@ -8,10 +8,11 @@ const INVITE_EXPIRES_IN_S = 24 * 3_600;
 
 export class Invitation {
   readonly #client: Client;
-  readonly #replacements = new SerialQueue();
+  readonly #calls = new SerialQueue();
+  #all = $state.raw<readonly InviteInfo[]>([]);
+  #creation = $state.raw<Promise<void> | null>(null);
+  /** The link on the screen. Once dismissed it is never shown again, because somebody may have received it. */
   made = $state.raw<NewInvite | null>(null);
-  /** Who used the invitation, or `null` while it is open. */
-  used = $state.raw<InviteInfo['used']>(null);
   error = $state<string | null>(null);
   copied = $state(false);
 
@@ -19,44 +20,64 @@ export class Invitation {
     this.#client = client;
   }
 
-  /** Withdraws the link if it is unused, and creates one with this access. `null` creates none. */
-  replace(access: Access | null): Promise<void> {
-    return this.#replacements.run(async () => {
-      const { made, used } = this;
-      this.made = null;
-      this.used = null;
-      this.error = null;
-      try {
-        if (made !== null && used === null) await this.#client.withdrawInvite({ inviteId: made.inviteId });
-      } catch (error) {
-        // An invitation that was used or has expired is gone already.
-        if (!isCode(error, 'NOT_FOUND')) return void (this.error = displayMessageOf(error));
-      }
-      if (access !== null) await this.create(access);
-    });
+  /** Who used the link on the screen, or `null` while it is open. */
+  get used(): InviteInfo['used'] {
+    return this.#all.find(({ inviteId }) => inviteId === this.made?.inviteId)?.used ?? null;
   }
 
-  async create(access?: Access): Promise<void> {
-    this.error = null;
-    this.copied = false;
-    this.used = null;
+  /** The unused invites, except for the one on the screen. */
+  get others(): readonly InviteInfo[] {
+    return this.#all.filter(({ inviteId, used }) => used === null && inviteId !== this.made?.inviteId);
+  }
+
+  get isCreating(): boolean {
+    return this.#creation !== null;
+  }
+
+  /** Calls that overlap create one link. */
+  create(access: Access): Promise<void> {
+    this.#creation ??= this.#change(async () => {
+      this.made = await this.#client.invite({ expiresInS: INVITE_EXPIRES_IN_S, access });
+      this.copied = false;
+    }).finally(() => (this.#creation = null));
+    return this.#creation;
+  }
+
+  /** Takes the link off the screen. It stays valid. */
+  dismiss(): Promise<void> {
     this.made = null;
-    try {
-      this.made = await this.#client.invite({
-        expiresInS: INVITE_EXPIRES_IN_S,
-        ...(access !== undefined && { access }),
-      });
-    } catch (error) {
-      this.error = displayMessageOf(error);
-    }
+    return this.refresh();
   }
 
-  /** Checks whether the invitation was used. Call when the member list changes. */
-  async refresh(): Promise<void> {
+  /** Revokes the link on the screen, or the one that is being created. */
+  async revokeShown(): Promise<void> {
+    await this.#creation;
     const { made } = this;
-    if (made === null) return;
-    const all = await this.#client.invites({}).catch((): readonly InviteInfo[] => []);
-    if (this.made === made) this.used = all.find(({ inviteId }) => inviteId === made.inviteId)?.used ?? null;
+    this.made = null;
+    if (made !== null) await this.revoke(made.inviteId);
+  }
+
+  /** The invite leaves the list at once, and returns if the call fails. */
+  async revoke(inviteId: string): Promise<void> {
+    this.#all = this.#all.filter((invite) => invite.inviteId !== inviteId);
+    await this.#change(async () => {
+      await this.#client.withdrawInvite({ inviteId }).catch((error: unknown) => {
+        // An invite that has expired, or was revoked elsewhere, is gone already.
+        if (!isCode(error, 'NOT_FOUND')) throw error;
+      });
+    });
+    await this.refresh();
+  }
+
+  /** Call at first, and when the member list changes. */
+  refresh(): Promise<void> {
+    return this.#calls.run(async () => {
+      try {
+        this.#all = await this.#client.invites({});
+      } catch (error) {
+        this.error ??= displayMessageOf(error);
+      }
+    });
   }
 
   async copy(): Promise<void> {
@@ -67,5 +88,12 @@ export class Invitation {
     } catch {
       this.error = t('noClipboard');
     }
+  }
+
+  #change(work: () => Promise<void>): Promise<void> {
+    return this.#calls.run(async () => {
+      this.error = null;
+      await work().catch((error: unknown) => (this.error = displayMessageOf(error)));
+    });
   }
 }

@@ -242,8 +242,8 @@ export default {
 
     invite: 'Einladen',
     inviteTitle: 'In { $team } einladen',
-    inviteText: 'Senden Sie diesen Link vertraulich an eine Person. Wer den Link hat, kann damit beitreten.',
-    inviteReplaced: 'Wenn Sie die Berechtigungen ändern, wird dieser Link ersetzt.',
+    inviteText: 'Senden Sie jeden Link vertraulich an eine Person. Wer den Link hat, kann damit beitreten.',
+    inviteRevokedByChange: 'Wenn Sie die Berechtigungen ändern, wird er widerrufen.',
     joinsWith: `{ $access ->
       [reader] Sie können alles ansehen, aber nichts bearbeiten.
       [editor] Sie können Inhalte ansehen und bearbeiten.
@@ -263,7 +263,8 @@ export default {
     originalName: 'Bis zum Beitritt zeigt das andere Gerät den ursprünglichen Teamnamen „{ $name }“.',
     noLink: 'Noch kein Link',
     guestJoined: '{ $name } ist beigetreten',
-    creatingInvite: 'Link wird erstellt…',
+    createLink: 'Link erstellen',
+    unusedLinks: 'Nicht verwendete Links',
     inviteAnother: 'Weitere Person einladen',
     copy: 'Kopieren',
     copied: 'Kopiert',

@@ -232,8 +232,8 @@ export const t = translator('team', {
 
   invite: 'Invite',
   inviteTitle: 'Invite to { $team }',
-  inviteText: 'Send this link privately to one teammate. Anyone with the link can use it to join.',
-  inviteReplaced: 'Changing permissions replaces this link.',
+  inviteText: 'Send each link privately to one teammate. Anyone with the link can use it to join.',
+  inviteRevokedByChange: 'Changing permissions revokes it.',
   joinsWith: `{ $access ->
     [reader] You’ll be able to view everything, but not edit.
     [editor] You’ll be able to view and edit.
@@ -253,7 +253,8 @@ export const t = translator('team', {
   originalName: 'Until it joins, the other device shows your team’s original name, “{ $name }”.',
   noLink: 'No link yet',
   guestJoined: '{ $name } joined',
-  creatingInvite: 'Creating link…',
+  createLink: 'Create link',
+  unusedLinks: 'Unused links',
   inviteAnother: 'Invite someone else',
   copy: 'Copy',
   copied: 'Copied',

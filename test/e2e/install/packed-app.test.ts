@@ -291,6 +291,7 @@ async function makeTeam({ app, page }: DesktopUnderTest): Promise<void> {
 async function copyInvite({ app, page }: DesktopUnderTest): Promise<void> {
   await teamMenu(page, 'nav-team');
   await page.getByTestId('invite').click();
+  await page.getByTestId('create-invite').click();
   const link = await page.getByTestId('invite-link').inputValue({ timeout: WAIT_MS });
   assert.match(link, /^ringleaf:\/\/join\//);
   await page.getByTestId('copy-invite').click();

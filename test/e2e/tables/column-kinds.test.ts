@@ -99,7 +99,7 @@ test(
     assert.match(text, /private/);
     assert.doesNotMatch(text, /team/);
     await page.getByTestId('invite-first').click();
-    await page.getByTestId('invite-link').waitFor();
+    await page.getByTestId('create-invite').waitFor();
     await close(opened);
   },
 );

@@ -82,6 +82,7 @@ test('printed words make a reader the administrator', TIMEOUT, async () => {
   await remove.click();
   await page.getByRole('button', { name: 'Create recovery key…' }).waitFor();
   await page.getByTestId('invite').click();
+  await page.getByTestId('create-invite').click();
   await page.getByTestId('invite-link').waitFor();
   await assertForgotten(page, words);
   await close(ben);
@@ -98,6 +99,7 @@ test('switching access on in an invitation offers the words too', TIMEOUT, async
   await page.getByTestId('confirm-words').click();
   await page.getByTestId('words-done').click();
   await page.getByTestId('offer-words').waitFor({ state: 'detached' });
+  await page.getByTestId('create-invite').click();
   await page.getByTestId('invite-link').waitFor();
   await close(opened);
 });

@@ -19,11 +19,13 @@ test('inviting a reader switches access on, and only administrators manage the t
   await ben.page.getByTestId('set-up-access').click();
   await assertUsable(ben.page, 'switching access on');
   await page.getByTestId('invite').click();
+  await page.getByTestId('create-invite').click();
   const first = await page.getByTestId('invite-link').inputValue();
   await page.getByTestId('access-choice').selectOption('reader');
   await page.getByTestId('invite-link').waitFor({ state: 'detached' });
   await assertUsable(page, 'inviting a reader');
   await page.getByTestId('confirm-access').click();
+  await page.getByTestId('create-invite').click();
   assert.notEqual(await page.getByTestId('invite-link').inputValue(), first);
   const invites: { access: string; used: object | null }[] = (await stage.member().ask('GET', '/v1/invites')).json();
   assert.deepEqual(

@@ -35,6 +35,7 @@ const wordsIn = async (page: Page, testid: string): Promise<readonly string[]> =
 test('a teammate joins by QR picture after comparing the six words', TIMEOUT, async () => {
   const team = await openTeam();
   await team.page.keyboard.press('i');
+  await team.page.locator('[data-testid=create-invite]:focus').press('Enter');
   const code = team.page.getByTestId('qr-code');
   await code.waitFor();
   await soon(async () => assert.equal((await wordsIn(team.page, 'own-words')).length, 6));

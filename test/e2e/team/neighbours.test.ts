@@ -79,6 +79,7 @@ test('two new computers share a note after eight clicks', TIMEOUT, async (t) => 
   await here.locator('[data-testid=editor-text]:focus-within').waitFor();
   await here.keyboard.type(NOTE);
   await click(here.getByTestId('nav-invite'));
+  await here.getByTestId('create-invite').press('Enter');
   const link = await here.getByTestId('invite-link').inputValue();
   await here.getByTestId('invite-nearby').press('Enter');
   await here.getByTestId('invite-dialog').locator('[data-testid=let-in-stop]:focus').press('Enter');
@@ -117,6 +118,12 @@ test('two new computers share a note after eight clicks', TIMEOUT, async (t) => 
   t.diagnostic(`${clicks} clicks, ${((performance.now() - beganMs - lookedMs) / 1_000).toFixed(1)} s`);
   assert.equal(clicks, 8);
   await here.getByTestId('invite-used').getByText('Workshop joined').waitFor();
+  await here.getByTestId('invite-another').click();
+  await here.getByTestId('invite-dialog').getByTestId('let-in-stop').click();
+  await here.getByTestId('invitation').waitFor();
+  assert.equal(await here.getByTestId('invite-link').count(), 0, 'the link is not offered for somebody else');
+  await here.getByTestId('invite-nearby').click();
+  await here.getByTestId('invite-dialog').getByTestId('let-in-stop').waitFor();
   await here.keyboard.press('Escape');
   await goTo(here, '#/team');
   await here.getByTestId('member').filter({ hasText: 'Workshop' }).waitFor();

@@ -1,11 +1,12 @@
 // @tier ci
 // @needs browser
-/** Tests Team, Invite, joining and uploads in a team of three, with one device offline. */
+/** Tests Team, Invite, joining, removal and uploads in a team of three, with one device offline. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
+import type { InviteInfo } from '../../../main/contract/index.ts';
 import { SLOW, TIMEOUT } from '../../patience.ts';
-import { assertUsable, close, goTo, openWindow } from '../harness/browser.ts';
+import { assertAccessible, assertUsable, close, goTo, openWindow } from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshot, screenshotThemes } from '../harness/story.ts';
@@ -88,12 +89,63 @@ test('an admin renames the team in every window, and can undo it', TIMEOUT, asyn
   await close(editor);
 });
 
+test('Invite creates a link by a button, shows it once, and lists it with Revoke', TIMEOUT, async () => {
+  const opened = await stage.open('#/team');
+  const { page } = opened;
+  const dialog = page.getByTestId('invite-dialog');
+  const [link, unused] = [dialog.getByTestId('invite-link'), dialog.getByTestId('invitation')];
+  const focusedCreate = dialog.locator('[data-testid=create-invite]:focus');
+  const assertUnused = (expected: readonly string[]) =>
+    soon(async () => {
+      const invites: readonly InviteInfo[] = (await stage.member().ask('GET', '/v1/invites')).json();
+      assert.deepEqual(invites.flatMap(({ used, access }) => (used === null ? [access] : [])).sort(), expected);
+    });
+  const reopen = async (): Promise<void> => {
+    await page.keyboard.press('Escape');
+    await dialog.waitFor({ state: 'detached' });
+    await page.getByTestId('invite').click();
+    await dialog.getByTestId('invite-nearby').waitFor();
+  };
+  const create = async (): Promise<string> => {
+    await dialog.getByTestId('create-invite').press('Enter');
+    await dialog.locator('[data-testid=copy-invite]:focus').waitFor();
+    return link.inputValue();
+  };
+  await page.getByTestId('invite').click();
+  await dialog.getByTestId('invite-nearby').waitFor();
+  await reopen();
+  await assertUnused([]);
+  await focusedCreate.waitFor();
+
+  const first = await create();
+  await reopen();
+  await unused.waitFor();
+  assert.equal(await link.count(), 0);
+  await look(page, 'invite-unused');
+  const second = await create();
+  await assertUnused(['editor', 'editor']);
+  await dialog.getByTestId('access-choice').selectOption('reader');
+  await link.waitFor({ state: 'detached' });
+  assert.equal(new Set([first, second, await create()]).size, 3);
+  await assertUnused(['editor', 'reader']);
+
+  await dialog.getByTestId('revoke-invite').click();
+  await focusedCreate.waitFor();
+  await assertUnused(['editor']);
+  await unused.getByRole('button', { name: 'Revoke' }).click();
+  await focusedCreate.waitFor();
+  await assertUnused([]);
+  assert.equal(await unused.count(), 0);
+  await close(opened);
+});
+
 test('Invite holds the nearby way, and the words stay in sight while a link is open', TIMEOUT, async () => {
   const { name } = (await stage.member().ask('PUT', '/v1/team/title', { body: '{"title":"Joinery"}' })).json();
   const opened = await stage.open('#/team');
   const { page } = opened;
   const dialog = page.getByTestId('invite-dialog');
   await page.getByTestId('invite').click();
+  await page.getByTestId('create-invite').click();
   await dialog.getByTestId('own-words').waitFor();
   await dialog.getByTestId('original-name').getByText(name).waitFor();
   assert.equal(await dialog.evaluate((one) => one.scrollHeight - one.clientHeight), 0, 'the invite fits');
@@ -124,6 +176,7 @@ test('the ring is a tab, and stops saying “Not compared yet” when the device
 test('a newcomer is asked once while joining, and finds the question on Team', TIMEOUT, async () => {
   const inviter = await stage.open('#/team');
   await inviter.page.getByTestId('invite').click();
+  await inviter.page.getByTestId('create-invite').click();
   const opened = await openWindow(stage.browser, await stage.start('laptop', ['--name', 'Laptop']));
   const { page } = opened;
   await page.getByTestId('welcome-join').check({ force: true });
@@ -152,5 +205,29 @@ test('a newcomer is asked once while joining, and finds the question on Team', T
   assert.equal(await invite.locator('[data-testid$=words]').count(), 0);
   await look(inviter.page, 'invite-joined');
   await close(inviter);
+  await close(opened);
+});
+
+test('a removed device is told who removed it, and offers no editing', TIMEOUT, async () => {
+  const ben = stage.member(1);
+  const opened = await stage.open('#/keys/Plans/Roof.md', ben);
+  const { page } = opened;
+  const editable = page.getByRole('main').locator('[contenteditable=true], textarea:not([readonly])');
+  await editable.first().waitFor();
+  await page.getByTestId('nav-new').waitFor();
+  const removal = await stage.member().ask('POST', `/v1/members/${ben.memberId}/remove`, { body: '{"force":true}' });
+  assert.equal(removal.status, 200);
+  for (const isReloaded of [false, true]) {
+    if (isReloaded) await page.reload();
+    await page.getByTestId('warning').filter({ hasText: 'removed from the team by Anna Berg' }).waitFor();
+    await page.getByTestId('editor-text').getByText('Slate').waitFor();
+    await soon(async () => assert.equal(await editable.count(), 0));
+    for (const testid of ['nav-new', 'reader-banner']) assert.equal(await page.getByTestId(testid).count(), 0, testid);
+  }
+  await screenshot(page, 'removed-device');
+  await assertAccessible(page, 'a removed device');
+  await goTo(page, '#/team');
+  await page.getByTestId('rejoin').click();
+  await page.getByTestId('invite-input').waitFor();
   await close(opened);
 });

@@ -76,6 +76,7 @@ test('a device without a team shows the welcome screen and creates one', TIMEOUT
   await page.getByTestId('welcome-submit').click();
   await teamMenu(page, 'nav-team');
   await page.getByTestId('invite').click();
+  await page.getByTestId('create-invite').click();
   await soon(async () =>
     assert.match(
       (await page

@@ -320,6 +320,7 @@ test('names in team, ring, activity, settings and palette stay distinct', TIMEOU
   await screenshotThemes(page, 'hostile-team');
   await calm('the team');
   await page.getByTestId('invite').click();
+  await page.getByTestId('create-invite').click();
   await page.getByTestId('invite-link').waitFor();
   await calm('an invitation');
   await page.keyboard.press('Escape');
@@ -428,11 +429,13 @@ test('invitations show hostile names as distinct, plain text', TIMEOUT, async ()
   const { page, calm, close } = await open();
   await teamMenu(page, 'nav-team');
   await page.getByTestId('invite').click();
+  await page.getByTestId('create-invite').click();
   const invite = await page.getByTestId('invite-link').inputValue();
   members.push(await stage.start('m4', ['--join', invite, '--name', `${TURNED}${PAYLOADS[2]}`]));
   await page.getByTestId('invite-used').filter({ hasText: 'exe.⟨U+202E⟩fdp<img src=x' }).waitFor();
   await calm('an invitation that was used');
   await page.getByTestId('invite-another').click();
+  await page.getByTestId('create-invite').click();
   await page.getByTestId('invite-expiry').waitFor();
   await page.keyboard.press('Escape');
   await page.getByTestId('invite-dialog').waitFor({ state: 'detached' });

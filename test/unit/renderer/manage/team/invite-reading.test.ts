@@ -78,15 +78,31 @@ test('an invitation shows only the member that used it', async () => {
   } as unknown as Client;
   const invitation = new Invitation(client);
   await invitation.refresh();
-  await invitation.create();
+  await invitation.create('admin');
   all = [infoOf('i0', 'eve'), infoOf('i1')];
   await invitation.refresh();
   assert.deepEqual([invitation.used], [null]);
   all = [infoOf('i1', 'ben')];
   await invitation.refresh();
   assert.equal(invitation.used?.by, 'ben');
-  await invitation.create();
+  await invitation.create('admin');
   assert.deepEqual([invitation.made?.inviteId, invitation.used], ['i2', null]);
+  all = [infoOf('i1', 'ben'), infoOf('i2')];
+  await invitation.dismiss();
+  assert.deepEqual([invitation.made, invitation.others], [null, [infoOf('i2')]]);
+});
+
+test('a link that is revoked during its creation is not shown, and stays listed if revoking fails', async () => {
+  const all: InviteInfo[] = [];
+  const client = {
+    invite: () => Promise.resolve({ inviteId: `i${all.push(infoOf(`i${all.length + 1}`))}` }),
+    invites: () => Promise.resolve([...all]),
+    withdrawInvite: () => Promise.reject(new CallError('STORE_READ_ONLY', 'The disk is full.')),
+  } as unknown as Client;
+  const invitation = new Invitation(client);
+  await Promise.all([invitation.create('admin'), invitation.create('admin'), invitation.revokeShown()]);
+  assert.deepEqual([invitation.made, invitation.others], [null, [infoOf('i1')]]);
+  assert.notEqual(invitation.error, null);
 });
 
 test('a late withdrawal shows who used the invitation', async () => {
