@@ -22,7 +22,7 @@
   const team = $derived(app.status?.membership?.status === 'removed' ? null : (app.status?.team ?? null));
   const teams = teamsOf(app);
   /** Another team of this device that the link leads to. */
-  const other = $derived(app.copyTargets.find(({ teamId }) => teamId === welcome.reading.facts?.teamId));
+  const other = $derived(app.joinedTeams.find(({ teamId }) => teamId === welcome.reading.facts?.teamId));
   const isOwn = $derived(other !== undefined || (team !== null && welcome.reading.facts?.teamId === team.teamId));
   const joinFurther = action(() => teams.add({ invite: welcome.invite }));
   const close = (): void => app.router.dropInvite();
