@@ -135,6 +135,7 @@ walk('a note moves out of the team into private notes', async (page) => {
 walk('an invited colleague joins, reads a note, and leaves', async (page, t) => {
   await seedNote('Welcome', 'Keys', 'Under the mat');
   await teamMenu(page, 'menu-invite');
+  await click(page, 'create-invite');
   const { member, page: guest } = await startComputer(t, 'Laptop');
   await guest.getByTestId('welcome-join').check({ force: true });
   await guest.getByTestId('invite-input').fill(await page.getByTestId('invite-link').inputValue());
