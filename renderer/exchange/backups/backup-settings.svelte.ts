@@ -60,7 +60,7 @@ export class BackupSettings {
   /** Lists the folder only after a change, so that an open page lets the drive sleep. */
   #take(state: BackupState): void {
     this.state = state;
-    const version = JSON.stringify([state.dir, state.last?.file, state.error?.code]);
+    const version = JSON.stringify([state.dir, state.last?.file, state.error?.code, state.plainSets]);
     if (version === this.#listedFor || state.running !== undefined) return;
     this.#listedFor = version;
     void this.#list(version);

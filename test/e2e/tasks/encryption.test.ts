@@ -84,6 +84,7 @@ test('an encrypted computer asks about its backups, and offers to delete the pla
   await page.getByText('Unencrypted backups deleted.').waitFor();
   await question.waitFor({ state: 'detached' });
   assert.ok(!existsSync(plainSet));
+  await page.getByText('1 backup in this folder').waitFor();
 
   await page.getByTestId('backup-off').click();
   await page.getByRole('button', { name: 'Set up backups…' }).click();
