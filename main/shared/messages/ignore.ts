@@ -5,7 +5,7 @@ export const t = translator('ignoring', {
   stillShared:
     'This file matches .gitignore, but keeps syncing because the team already has it. To stop syncing it, add its path to .ringleafignore.',
   keptOut:
-    'Not shared, because .gitignore used to exclude it. To share it, add ! followed by its path to .ringleafignore. To keep it private, add the path without the !.',
+    'Not shared, because .gitignore previously excluded it. To share it, add ! followed by its path to .ringleafignore. To keep it private, add the path without the !.',
   nameTaken:
     'Not synced, because .gitignore excluded your file and the team has one with the same name. To sync both, add ! followed by its path to .ringleafignore.',
   unreadableInMirror:

@@ -64,7 +64,7 @@ test('the window starts a mirror, asks when its files are gone, and stops it', T
   await press('Start mirroring');
   await dialog.getByText('Up to date', { exact: true }).waitFor();
   writeFileSync(join(checkout, '.gitignore'), 'Roof.md');
-  await dialog.getByText('.gitignore used to exclude it').waitFor();
+  await dialog.getByText('.gitignore previously excluded it').waitFor();
   await dialog.getByText('keeps syncing because the team already has it').waitFor();
   await screenshotThemes(page, 'mirror-ignored');
   await assertUsable(page, 'the files that .gitignore names');
