@@ -151,6 +151,19 @@ test('a mirror that was off learns of each deletion, with more members than copi
 });
 
 // @tier ci
+test('a mirror that was off pauses if its folder was moved and then deleted', TIMEOUT, async (t) => {
+  const { ada, ben, remove, expect } = await setUp(t);
+  await remove('sub/');
+  await expect('synced', ['a.md', 'b.md'], ['a.md', 'b.md']);
+  await ben.stop();
+  await ada.call('move', { from: { bucket, key: '' }, to: { bucket: 'archive', key: '' }, folder: true });
+  const { id } = await ada.call('startDeletion', { items: [{ bucket: 'archive', key: '', folder: true }] });
+  await ada.call('awaitJob', { id });
+  await ben.start();
+  await expect('paused folder-deleted', [], []);
+});
+
+// @tier ci
 test('the removal of an empty folder pauses its mirror, and its undo resumes it', TIMEOUT, async (t) => {
   const { ada, ben, at, sync, remove, expect } = await setUp(t);
   await remove('sub/');

@@ -156,12 +156,16 @@ export class FolderMoves {
     for (const entry of this.routes.entries) if (entry.job === job) await this.#entries.end(entry.id);
   }
 
-  /** Ends the moves that lead into folders that were deleted. */
+  /** Ends the moves that lead into folders that were deleted. A bucket that has moved there counts as deleted too. */
   async endInto(folders: readonly KeyName[]): Promise<void> {
     const { routes } = this;
-    for (const { id, job, to, isEnded } of folders.length === 0 ? [] : routes.entries) {
+    for (const { id, job, from, to, isEnded } of folders.length === 0 ? [] : routes.entries) {
       const now = routes.ofPlace(to, { [job]: CARRIED }).to;
-      if (!isEnded && folders.some((folder) => folderContainsKey(folder, now))) await this.#entries.end(id);
+      if (isEnded || !folders.some((folder) => folderContainsKey(folder, now))) continue;
+      // A mirror that has not followed the move stays at its source, and must pause there.
+      if (from.key === '' && (await hasNoLiveKeys(this.#init.engine, from.bucket)))
+        await this.deletions.record(from.bucket, 0);
+      await this.#entries.end(id);
     }
   }
 
