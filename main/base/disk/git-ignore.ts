@@ -3,6 +3,7 @@ import ignore, { type Ignore } from 'ignore';
 import { decodeAs, decodeText } from '../../shared/decode-text.ts';
 import { folderOf } from '../../shared/links/resolve.ts';
 
+export const GIT_FOLDER = '.git';
 export const GIT_IGNORE = '.gitignore';
 /** Every path is compared with every pattern, so a larger ignore file counts as unreadable. */
 export const IGNORE_FILE_BYTES_MAX = 1024 * 1024;

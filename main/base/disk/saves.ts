@@ -19,6 +19,8 @@ export interface UnstoredSaves {
   readonly held: readonly HeldSave[];
   /** The files that are still being written or uploaded. */
   readonly writing: readonly string[];
+  /** One of those files is finished, and waits for its turn. */
+  readonly isStoring?: boolean | undefined;
 }
 
 /** `sinceMs` is the monotonic time at which the stamp was first seen. */

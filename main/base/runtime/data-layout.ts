@@ -9,7 +9,7 @@ export type Layout = 'blocks' | 'log';
 const JOB = '(?:jobs/[^/]+|imports|team-copies)/[0-9a-f-]{16,}';
 /** The first match applies. No name may hold a title, because names are not encrypted. */
 const LAYOUTS: readonly (readonly [RegExp, Layout])[] = [
-  [/^(?:activity|backups|names|phones|place|relay|tokens|window-keys)\.json$/, 'blocks'],
+  [/^(?:activity|backups|mirrors|names|phones|place|relay|tokens|window-keys)\.json$/, 'blocks'],
   [/^team\.charter$/, 'blocks'],
   [/^editing\/[0-9a-f]+\.json$/, 'blocks'],
   [new RegExp(`^${JOB}/[^/]+\\.jsonl$`), 'log'],

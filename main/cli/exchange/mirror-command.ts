@@ -56,10 +56,12 @@ function warn(call: Invocation, { bucket, dir, error, question, problems, proble
 function describeQuestion(dir: string, { reason, files, examples }: MirrorQuestion): string {
   if (reason === 'folder-deleted')
     return `is paused: the folder was deleted, and nothing in ${dir} is shared. Restore the folder to resume, or use "--stop"`;
+  if (reason === 'reset')
+    return `is paused: the sync history of ${dir} was lost. Use "--answer restore" to resume, or "--stop"`;
   if (reason === 'new-files') {
     const names = examples.map((path) => showName(path)).join(', ');
     const more = files > examples.length ? ` and ${files - examples.length} more` : '';
-    return `has files that were added while the folder was deleted: ${names}${more}. Use "--answer share" to share them with the team, or "--answer keep" to keep them on this computer`;
+    return `is syncing again, but has files that haven't been shared: ${names}${more}. Use "--answer share" to share them with the team, or "--answer keep" to keep them on this computer`;
   }
   const cause = reason === 'folder-missing' ? `${dir} or its marker is missing` : `files are missing from ${dir}`;
   return `is paused: ${cause}. Use "--answer restore" to restore the files, or "--answer delete" to delete ${files} for the whole team`;

@@ -53,10 +53,11 @@ export interface Mirror {
 export interface MirrorQuestion {
   /**
    * `folder-missing`: the folder or its marker is gone. `many-deleted`: many files are gone from the folder.
-   * `folder-deleted`: the whole bucket was deleted; a restore ends this pause, and no answer does. `new-files`: files
-   * appeared during that pause; the mirror syncs the others meanwhile.
+   * `folder-deleted`: the whole bucket was deleted; a restore ends this pause, and no answer does. `reset`: this device
+   * has lost the mirror's saved state; `restore` resumes it. `new-files`: after one of these two pauses, files wait that
+   * the team lacks; the mirror syncs the others meanwhile.
    */
-  readonly reason: 'folder-missing' | 'many-deleted' | 'folder-deleted' | 'new-files';
+  readonly reason: 'folder-missing' | 'many-deleted' | 'folder-deleted' | 'reset' | 'new-files';
   /** The files that the answer `delete` deletes in the team, or that `share` stores. */
   readonly files: number;
   /** The first five of their paths. */

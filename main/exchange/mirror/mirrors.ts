@@ -13,6 +13,7 @@ import type { Scope } from '../../base/runtime/scope.ts';
 import { WorkQueue } from '../../base/runtime/work-queue.ts';
 import type { UnstoredSaves } from '../../base/disk/saves.ts';
 import type { Presence } from '../working-copies/presence.ts';
+import { MirrorList } from './mirror-list.ts';
 import { toMirrorError } from './problems.ts';
 import { requireApart, resolveRoot } from './roots.ts';
 import type { Runner } from './runner.ts';
@@ -38,6 +39,7 @@ const ofAllTeams = new Set<Mirrors>();
 
 export class Mirrors {
   readonly #init: MirrorsInit;
+  readonly #list: MirrorList;
   readonly #runners = new Map<string, Runner>();
   /** The mirrors whose bucket is moving, or has moved to where they cannot follow. A pass would remove their files. */
   readonly #halted = new Map<string, Halted>();
@@ -53,6 +55,7 @@ export class Mirrors {
   constructor(scope: Scope, init: MirrorsInit) {
     this.#scope = scope;
     this.#init = init;
+    this.#list = new MirrorList(scope, init.dataDir, init.store);
     ofAllTeams.add(this);
     scope.onStop(async () => {
       ofAllTeams.delete(this);
@@ -82,7 +85,8 @@ export class Mirrors {
       const paths = this.#stalled.get(bucket)?.unstored;
       if (paths !== undefined) all.push(describeUnstored(describeHalted(halted), paths));
     }
-    return { held: all.flatMap(({ held }) => held), writing: all.flatMap(({ writing }) => writing) };
+    const isStoring = all.some((one) => one.isStoring);
+    return { held: all.flatMap(({ held }) => held), writing: all.flatMap(({ writing }) => writing), isStoring };
   }
 
   async list(): Promise<readonly Mirror[]> {
@@ -95,6 +99,7 @@ export class Mirrors {
   async start(bucket: string, dir: string, waitMs: number | undefined, keepDates?: boolean): Promise<Mirror> {
     const runner = await this.#queue.run(() => this.#start(bucket, dir));
     if (keepDates !== undefined) await runner.setKeepDates(keepDates);
+    await this.#queue.run(() => this.#list.update());
     const synced = runner.syncAndRelease();
     await (waitMs === undefined ? synced : within(this.#scope.clock, waitMs, synced));
     return runner.info;
@@ -129,6 +134,7 @@ export class Mirrors {
     return this.#queue.run(async () => {
       const halted = this.#halted.get(bucket);
       const runner = halted === undefined ? this.#find(bucket) : await this.#run(halted.settings);
+      await this.#list.remove(runner.settings.id);
       await runner.erase();
       await this.#stop(runner);
       this.#moves.add();
@@ -136,10 +142,8 @@ export class Mirrors {
   }
 
   async #resume(): Promise<void> {
-    for (const [id, read] of await savedSettings(this.#init.store).all())
-      if ('problem' in read)
-        this.#scope.log('error', 'A mirror was not resumed, because its settings are unreadable.', { id });
-      else if (read.value.team === this.#init.team && !this.#haltIfMoved(read.value)) await this.#run(read.value);
+    for (const settings of await this.#list.update())
+      if (settings.team === this.#init.team && !this.#haltIfMoved(settings)) await this.#run(settings);
     this.#moves.add();
   }
 
@@ -159,6 +163,7 @@ export class Mirrors {
       if (to.bucket !== bucket) moved.settledDeletion = await folderMoves.deletions.latest(to.bucket);
       if (rules.length > 0) await (await import('./runner.ts')).moveLedger(this.#init, settings, moved);
       await this.#run(moved, bucket);
+      await this.#list.update();
     }
   }
 

@@ -1,4 +1,4 @@
-/** The files that appeared while a mirror's folder was deleted. They are shared only if the user says so. */
+/** The files that appeared while a mirror's folder was deleted, or differ after a reset. Only the user shares them. */
 import * as v from 'valibot';
 import { hashOfParts } from '../../base/formats/versions.ts';
 import { savedRows, type SavedRows } from '../../base/runtime/saved.ts';

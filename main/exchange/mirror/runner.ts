@@ -138,6 +138,7 @@ export class Runner {
 
   /** Like `syncNow`, but also releases the files that wait. */
   async syncAndRelease(): Promise<void> {
+    await this.#queue.run(async () => this.#sync.endCopy());
     await this.syncNow();
     // Each file of a conflict may have a lock. If the store refuses a release, the file stays in `problems`.
     for (let round = 0; round < RELEASE_ROUNDS; round += 1) if (!(await this.release().catch(() => false))) return;
@@ -227,7 +228,7 @@ export class Runner {
       this.#openKeys = openKeys;
       this.#onOpenKeys();
     }
-    const now = JSON.stringify([this.#lastInfo, unstored.held]);
+    const now = JSON.stringify([this.#lastInfo, unstored.held, unstored.isStoring]);
     if (now !== this.#reported) this.#scope.emit({ type: 'mirrors' });
     this.#reported = now;
   }

@@ -7,7 +7,7 @@ import { storedMarks } from '../../data/folder-moves/routes.ts';
 /** The format of all rows of a mirror. Later formats differ only in optional fields, and keep the row names of format 1. */
 export const MIRROR_FORMAT = 3;
 
-const schema = v.object({
+export const MIRROR_SETTINGS = v.object({
   /** Absent in format 1. */
   format: v.optional(v.picklist([2, MIRROR_FORMAT])),
   bucket: v.string(),
@@ -28,12 +28,14 @@ const schema = v.object({
   settledDeletion: v.optional(v.object({ at: v.optional(v.number()), removal: v.optional(v.number()) })),
   /** The mirror is paused, because its folder was deleted. */
   isFolderDeleted: v.optional(v.literal(true)),
+  /** The settings were lost. The mirror is `paused`, or `answered` until it has compared its files with the team's. */
+  isReset: v.optional(v.picklist(['paused', 'answered'])),
   /** The keys that the mirror has deleted lately without asking. `at` is a wall time in ms. */
   deleted: v.pipe(v.array(v.object({ key: v.string(), at: v.number() })), v.readonly()),
 });
 
-export type MirrorSettings = Readonly<v.InferOutput<typeof schema>>;
+export type MirrorSettings = Readonly<v.InferOutput<typeof MIRROR_SETTINGS>>;
 
 export function savedSettings(store: Pick<Store, 'meta' | 'commit'>): SavedRows<MirrorSettings> {
-  return savedRows(store, 'mirror/1/', { schema, version: ['format', MIRROR_FORMAT] });
+  return savedRows(store, 'mirror/1/', { schema: MIRROR_SETTINGS, version: ['format', MIRROR_FORMAT] });
 }

@@ -19,8 +19,10 @@ import { withdrawSideFiles } from './databases/delivery.ts';
 import { databasesOf, noteCheckpoints, renewPairs } from './databases/local-changes.ts';
 import { DeletedFolder } from './deleted-folder.ts';
 import { areTooMany, deleteMissing, keysGone, undeleteRecent, unlinkAliases } from './deletions.ts';
+import { linkIfEqual } from './equal-files.ts';
+import { Arrivals } from './git-ignore/arrivals.ts';
 import { KeptOut } from './git-ignore/kept-out.ts';
-import { admitTeamFiles, awaitsGitIgnore, listGitIgnoreProblems, saveKeptOut } from './git-ignore/steps.ts';
+import { admitTeamFiles, listGitIgnoreProblems, saveKeptOut } from './git-ignore/steps.ts';
 import { MirrorLedger, type Change, type Entry } from './ledger.ts';
 import { compareListing, type Listing } from './listing.ts';
 import { lockedKeys, releaseLocks, retryClosed } from './locks.ts';
@@ -83,6 +85,7 @@ export class Sync {
   readonly #survey: UnstoredSurvey;
   readonly #deletedFolder: DeletedFolder;
   readonly #newFiles: NewFiles;
+  readonly #arrivals: Arrivals;
   #unmarkedScanMs = 0;
   #isHalted = false;
   /** Monotonic time at which each missing file was first missed. */
@@ -135,6 +138,7 @@ export class Sync {
     };
     this.#deletedFolder = new DeletedFolder(this.#space);
     this.#newFiles = new NewFiles(this.#space);
+    this.#arrivals = new Arrivals(this.#space);
     this.#survey = new UnstoredSurvey(this.#space, this.#newFiles);
   }
 
@@ -173,7 +177,8 @@ export class Sync {
       problems.push({ name: '', ...toMirrorError(new ApiError('QUORUM_UNREACHABLE', t.phrase('listIncomplete'))) });
     for (const problem of listGitIgnoreProblems(this.#space)) problems.push(problem);
     const files = ledger.entries.filter(({ role }) => role !== 'aside');
-    const { reason, paths = [] } = this.#openQuestion() ?? {};
+    const { reason: cause, paths = [] } = this.#openQuestion() ?? {};
+    const reason = cause && (ledger.settings.isReset === 'paused' ? 'reset' : cause);
     const error = this.isPaused ? undefined : summarizeMirrorFailures(this.#space);
     return {
       files: files.length,
@@ -212,6 +217,12 @@ export class Sync {
       this.#space.changed.add(key);
       this.#space.unfetched.retryNow(key);
     }
+  }
+
+  /** Takes the files that are on the disk now as complete. Call this between passes. */
+  endCopy(): void {
+    this.diskChanged();
+    this.#arrivals.restart();
   }
 
   /** Lets the next pass repeat everything that has failed. */
@@ -270,7 +281,7 @@ export class Sync {
     space.openFiles.clear();
     if (space.team.moves.bucketSettings(bucket).resolution === 'lww')
       throw new ApiError('BAD_REQUEST', t.phrase('lastWriterWins', { bucket }));
-    if (!(await hasMarker(space))) return this.#pauseWithoutMarker();
+    if (!(await this.#isOwnFolder())) return this.#pauseWithoutMarker();
     await recoverSwaps(space);
     await this.#removeStaged();
     await recoverWrites(space);
@@ -281,12 +292,14 @@ export class Sync {
       await tree.scan();
     }
     if (!(await hasMarker(space))) return this.#pauseWithoutMarker();
+    this.#arrivals.update(beganMs);
     await this.#handleWithheld();
     if (this.#question === undefined) await cleanUpUnlocked(space);
     await withdrawSideFiles(space);
     if (this.#needsListing) await this.#list();
     this.#busy = new Set();
     this.#skipped = new Map();
+    if (ledger.settings.isReset !== undefined) await this.#rejoin();
     await this.#newFiles.update();
     if (await this.#pauseIfDeleted()) await this.#fetchChanges(false);
     else {
@@ -331,7 +344,7 @@ export class Sync {
     const named = new Set(paths);
     const drop: string[] = [];
     let { marker, generation } = ledger.settings;
-    const isOtherFolder = !(await hasMarker(space));
+    const isOtherFolder = !(await this.#isOwnFolder());
     if (isOtherFolder !== (reason === 'folder-missing'))
       throw new ApiError('CHANGED_MEANWHILE', t.phrase('noQuestion'));
     if (answer === 'restore') await undeleteRecent(space);
@@ -349,7 +362,8 @@ export class Sync {
       if (isGone ? answer === 'restore' || !named.has(path) : isOtherFolder && stat.stamp !== stamp) drop.push(path);
     }
     const ended = isOtherFolder ? ledger.swaps : [];
-    await ledger.commit({ drop, ended, settings: { ...ledger.settings, marker, generation, deleted: [] } });
+    const isReset = ledger.settings.isReset && 'answered';
+    await ledger.commit({ drop, ended, settings: { ...ledger.settings, marker, generation, isReset, deleted: [] } });
     this.#question = undefined;
     this.#approved = answer === 'delete' ? named : new Set();
   }
@@ -439,6 +453,27 @@ export class Sync {
     await unlink(space, this.#missing());
     await this.#deletedFolder.confirmUnchanged();
     return true;
+  }
+
+  /** Without its settings, a mirror cannot tell its folder from an older copy. */
+  async #isOwnFolder(): Promise<boolean> {
+    return this.settings.isReset !== 'paused' && hasMarker(this.#space);
+  }
+
+  /** After a reset, a file that the team lacks may be private, or deleted in the team. It waits for an answer. */
+  async #rejoin(): Promise<void> {
+    const space = this.#space;
+    const { ledger, tree, signal } = space;
+    const { joins, rows } = this.#listing ?? {};
+    const names = this.#currentNames();
+    for (const [path, stat] of tree.found) {
+      signal.throwIfAborted();
+      const key = joins?.get(path) ?? names.keyOf(path);
+      if (ledger.at(path) === undefined && rows?.has(key) === true) await linkIfEqual(space, key, path, stat);
+    }
+    this.#names = undefined;
+    await this.#newFiles.addUnlinked();
+    await ledger.commit({ settings: { ...ledger.settings, isReset: undefined } });
   }
 
   async #pauseWithoutMarker(): Promise<number> {
@@ -547,7 +582,7 @@ export class Sync {
       if (stat.kind === 'other') this.#skip(path, 'notAFile');
       if (stat.kind !== 'file' || entry?.stamp === stat.stamp) continue;
       if (!reserved.has(path)) entry ??= entryOfReleasedPath(space, path);
-      entry ??= this.#entryOfNewFile(path, { keys, data, reserved, unanswered });
+      entry ??= await this.#entryOfNewFile(path, stat, { keys, data, reserved, unanswered });
       if (entry !== undefined && (await this.#isReady(entry, stat))) saves.push({ entry, stat });
     }
     this.#unanswered = unanswered;
@@ -569,7 +604,8 @@ export class Sync {
   }
 
   /** `undefined` if the file is not stored in this pass. */
-  #entryOfNewFile(path: string, { keys, data, reserved, unanswered }: Storing): Entry | undefined {
+  async #entryOfNewFile(path: string, found: Found, storing: Storing): Promise<Entry | undefined> {
+    const { keys, data, reserved, unanswered } = storing;
     const space = this.#space;
     const state = this.#newFiles.stateOf(path);
     if (state === 'kept') return space.tree.rules.isTemporary(path) ? undefined : this.#skip(path, 'kept');
@@ -577,8 +613,9 @@ export class Sync {
     const key = this.#newKeyOf(path, keys, data);
     if (key !== undefined && state === 'unanswered') unanswered.push(path);
     if (key === undefined || state === 'unanswered' || reserved.has(path)) return undefined;
-    if (!awaitsGitIgnore(space, path, key)) return newEntry(path, key);
-    this.#waitUntil(0);
+    const dueMs = await this.#arrivals.holdsUntil(path, key, found);
+    if (dueMs === undefined) return newEntry(path, key);
+    this.#waitUntil(dueMs);
     return undefined;
   }
 

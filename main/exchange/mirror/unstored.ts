@@ -1,5 +1,5 @@
 /** Finds the saves that are only on this disk. */
-import { checkSaveSettled } from '../../base/disk/saves.ts';
+import { checkSaveSettled, SETTLE_MS } from '../../base/disk/saves.ts';
 import { hashOfChunks } from '../../base/formats/content-hash.ts';
 import { isCopyName } from './names.ts';
 import type { NewFiles } from './new-files.ts';
@@ -12,6 +12,8 @@ export interface UnstoredFiles {
   readonly held: readonly string[];
   /** Files that are still being written or uploaded. */
   readonly writing: readonly string[];
+  /** One of those files is finished, and waits for its turn. */
+  readonly isStoring?: true;
 }
 
 export class UnstoredSurvey {
@@ -40,12 +42,16 @@ export class UnstoredSurvey {
     const held = [...unstored.all.keys()].filter((path) => ledger.at(path)?.role === 'aside');
     const writing: string[] = [];
     let dueMs = Infinity;
+    let isStoring = false;
     for (const [path, found] of tree.found) {
       if (found.kind !== 'file' || !this.#differs(path)) continue;
       const failure = unstored.all.get(path);
       if (failure !== undefined) (failure.isBusy ? writing : held).push(path);
-      else if (!isHalted) writing.push(path);
-      else if (await this.#hasNewContent(path, found)) {
+      else if (this.#newFiles.stateOf(path) === 'unanswered') held.push(path);
+      else if (!isHalted) {
+        writing.push(path);
+        isStoring ||= found.size > 0 && clock.nowMs() >= found.sinceMs + SETTLE_MS;
+      } else if (await this.#hasNewContent(path, found)) {
         const isEmptied = found.size === 0 && (ledger.at(path)?.size ?? 0) > 0;
         const isTruncated = (): Promise<boolean> => disk.isTruncated(path, found.size).catch(() => false);
         const settling = await checkSaveSettled({ ...found, isEmptied, isTruncated }, clock.nowMs(), 'mirror');
@@ -53,7 +59,7 @@ export class UnstoredSurvey {
         if (!settling.isSettled) dueMs = Math.min(dueMs, settling.dueMs);
       }
     }
-    this.files = { held, writing };
+    this.files = { held, writing, ...(isStoring && { isStoring }) };
     return dueMs;
   }
 
@@ -61,7 +67,7 @@ export class UnstoredSurvey {
     const space = this.#space;
     const entry = space.ledger.at(path);
     if (entry !== undefined) return !isStored(space, entry);
-    if (this.#newFiles.stateOf(path) !== undefined) return false;
+    if (this.#newFiles.stateOf(path) === 'kept') return false;
     return !space.tree.rules.isTemporary(path) && !isCopyName(path) && !isLeftOut(space, path);
   }
 

@@ -10,6 +10,7 @@ export default {
     hasOther: '„{ $bucket }“ wird bereits nach { $dir } gespiegelt. Beenden Sie zuerst das Spiegeln.',
     none: '„{ $bucket }“ wird auf diesem Computer nicht gespiegelt.',
     paused: 'Der Spiegelordner ist pausiert. Prüfen Sie ihn, um die Synchronisierung fortzusetzen.',
+    unanswered: 'Prüfen Sie den Spiegelordner, um zu entscheiden, ob diese Datei geteilt wird.',
     resuming: 'Synchronisierung ausstehend.',
     noQuestion: 'Für diesen Spiegelordner ist keine passende Frage offen. Prüfen Sie seinen aktuellen Status.',
     folderDeleted:

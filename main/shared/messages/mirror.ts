@@ -8,6 +8,7 @@ export const t = translator('mirroring', {
   hasOther: '“{ $bucket }” is already mirrored to { $dir }. Stop that mirror first.',
   none: '“{ $bucket }” isn’t mirrored on this computer.',
   paused: 'The mirror is paused. Review it to resume syncing.',
+  unanswered: 'Review the mirror to choose whether to share this file.',
   resuming: 'Waiting to sync.',
   noQuestion: 'This mirror has no matching question to answer. Check its current status.',
   folderDeleted: 'This folder was deleted. Restore it from the Trash to resume syncing, or stop the mirror.',

@@ -59,20 +59,23 @@ export default {
     folderDeleted: '„{ $folder }“ wurde gelöscht. Der Spiegelordner ist deshalb pausiert.',
     folderDeletedHint:
       'Synchronisierte Dateien werden aus { $dir } entfernt. Was Sie dort speichern, wird nicht geteilt. Die Synchronisierung wird fortgesetzt, wenn der Ordner wiederhergestellt wird.',
+    reset: 'Der Spiegelordner { $dir } ist pausiert, weil sein Synchronisierungsverlauf verloren gegangen ist.',
+    resetHint:
+      'Wenn Sie fortfahren, werden Sie gefragt, bevor Dateien geteilt werden, die von „{ $folder }“ abweichen.',
     newFiles: `{ $count ->
-      [one] 1 Datei wurde zu { $dir } hinzugefügt, während „{ $folder }“ gelöscht war.
-     *[other] { $count } Dateien wurden zu { $dir } hinzugefügt, während „{ $folder }“ gelöscht war.
+      [one] „{ $folder }“ wird wieder synchronisiert, aber 1 Datei in { $dir } wurde nicht geteilt.
+     *[other] „{ $folder }“ wird wieder synchronisiert, aber { $count } Dateien in { $dir } wurden nicht geteilt.
     }`,
     newFilesHint: `{ $count ->
       [one] Sie bleibt auf diesem Computer, solange Sie sie nicht teilen.
      *[other] Sie bleiben auf diesem Computer, solange Sie sie nicht teilen.
     }`,
     examples: `{ $reason ->
-      [new-files] Hinzugefügt: { $names }
+      [new-files] Nicht geteilt: { $names }
      *[other] Es fehlen: { $names }
     }`,
     examplesAndMore: `{ $reason ->
-      [new-files] Hinzugefügt: { $names } und { $count } weitere
+      [new-files] Nicht geteilt: { $names } und { $count } weitere
      *[other] Es fehlen: { $names } und { $count } weitere
     }`,
     openTrash: 'Papierkorb öffnen',

@@ -56,20 +56,22 @@ export const t = translator('mirrorWindow', {
   folderDeleted: '“{ $folder }” was deleted, so its mirror is paused.',
   folderDeletedHint:
     'Synced files are removed from { $dir }, and nothing you save there is shared. Syncing will resume if the folder is restored.',
+  reset: 'The mirror in { $dir } is paused because its sync history was lost.',
+  resetHint: 'If you continue, you’ll be asked before sharing any file that differs from “{ $folder }”.',
   newFiles: `{ $count ->
-    [one] 1 file was added to { $dir } while “{ $folder }” was deleted.
-   *[other] { $count } files were added to { $dir } while “{ $folder }” was deleted.
+    [one] “{ $folder }” is syncing again, but 1 file in { $dir } hasn’t been shared.
+   *[other] “{ $folder }” is syncing again, but { $count } files in { $dir } haven’t been shared.
   }`,
   newFilesHint: `{ $count ->
     [one] It stays on this computer unless you share it.
    *[other] They stay on this computer unless you share them.
   }`,
   examples: `{ $reason ->
-    [new-files] Added: { $names }
+    [new-files] Not shared: { $names }
    *[other] Missing: { $names }
   }`,
   examplesAndMore: `{ $reason ->
-    [new-files] Added: { $names } and { $count } more
+    [new-files] Not shared: { $names } and { $count } more
    *[other] Missing: { $names } and { $count } more
   }`,
   openTrash: 'Open Trash',

@@ -32,6 +32,7 @@ export function questionText(
   const folder = visibleFolder(bucket);
   if (reason === 'folder-deleted')
     return { title: t('folderDeleted', { folder }), hint: t('folderDeletedHint', { dir }) };
+  if (reason === 'reset') return { title: t('reset', { dir }), hint: t('resetHint', { folder }) };
   if (reason === 'new-files')
     return { title: t('newFiles', { dir, folder, count: files }), hint: t('newFilesHint', { count: files }) };
   return reason === 'folder-missing'

@@ -1,8 +1,8 @@
 // @tier ci
 // @needs browser
-/** Deletes a folder that is mirrored, and that has an image which a note elsewhere shows. */
+/** Deletes a folder that is mirrored, and that has an image which a note elsewhere shows. Also replaces a mirror's store. */
 import assert from 'node:assert/strict';
-import { readdirSync, writeFileSync } from 'node:fs';
+import { readdirSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { writeToAll } from '../../cluster/harness/team-steps.ts';
@@ -53,15 +53,33 @@ test('deleting a folder keeps a used image and pauses its mirror, which asks aft
   await page.getByTestId('trash-undelete').filter({ hasText: 'Roof' }).waitFor();
 
   await page.keyboard.press('ControlOrMeta+z');
-  await banner.getByText('1 file was added to').waitFor();
+  await banner.getByText('is syncing again, but 1 file in').waitFor();
   await soon(async () => assert.deepEqual(files().sort(), ['Private.md', 'Roof.md', 'roof.png']));
   assert.deepEqual(await keysIn('Plans'), ['Roof.md', 'roof.png']);
   await banner.getByRole('button', { name: 'Review…' }).click();
-  await dialog.getByText('Added: Private.md').waitFor();
+  await dialog.getByText('Not shared: Private.md').waitFor();
   await screenshotThemes(page, 'mirror-new-files');
   await assertAccessible(page, 'the question about new files');
   await dialog.getByRole('button', { name: 'Share with team' }).click();
   await dialog.getByText('Up to date', { exact: true }).waitFor();
   await soon(async () => assert.deepEqual(await keysIn('Plans'), ['Private.md', 'Roof.md', 'roof.png']));
+  await close(opened);
+});
+
+test('a mirror whose store was replaced is paused until its user continues', TIMEOUT, async () => {
+  const dir = join(stage.dir, 'Shop');
+  await writeToAll(stage.member(), '/v1/buckets/Shop/keys/Hours.md', { body: 'Nine' });
+  await stage.member(1).ask('PUT', '/v1/buckets/Shop/mirror', { body: JSON.stringify({ dir }) });
+  await stage.member(1).stop();
+  renameSync(join(stage.member(1).dataDir, 'store'), join(stage.dir, 'lost-store'));
+  const opened = await stage.open('', await stage.startAgain(1));
+  const { page } = opened;
+  const dialog = page.getByTestId('mirror-dialog');
+  await page.getByTestId('mirror-banner').getByRole('button', { name: 'Review…' }).click();
+  await dialog.getByText('its sync history was lost').waitFor();
+  await screenshotThemes(page, 'mirror-reset');
+  await assertAccessible(page, 'a mirror that has lost its state');
+  await dialog.getByRole('button', { name: 'Continue with this folder' }).click();
+  await dialog.getByText('Up to date', { exact: true }).waitFor();
   await close(opened);
 });

@@ -1,6 +1,6 @@
 /** Decides during a scan which files and folders `.gitignore` keeps out. Each walk of the folder has its own filter. */
 import { buffer } from 'node:stream/consumers';
-import { GIT_IGNORE, IGNORE_FILE_BYTES_MAX, isGitIgnored } from '../../../base/disk/git-ignore.ts';
+import { GIT_FOLDER, GIT_IGNORE, IGNORE_FILE_BYTES_MAX, isGitIgnored } from '../../../base/disk/git-ignore.ts';
 import { parseGitIgnore, prefixesOf, type Patterns } from '../../../base/disk/git-ignore.ts';
 import type { IgnoreFile } from '../../../base/disk/ignore-file.ts';
 import { foldFileName } from '../../../base/disk/paths.ts';
@@ -29,6 +29,8 @@ export class GitFilter {
   readonly excluded = new Map<string, Cause | undefined>();
   /** The linked files that a pattern matches. */
   readonly stillShared = new Set<string>();
+  /** The paths of the `.git` folders. */
+  readonly repositories: string[] = [];
   readonly #ports: FilterPorts;
   readonly #own: IgnoreFile;
   /** The prefixes of the folders that have files of the team. */
@@ -57,6 +59,7 @@ export class GitFilter {
 
   /** Reads a folder's `.gitignore`. Returns false if it is unreadable. Like git, it follows no link. */
   async read(disk: Disk, prefix: string, names: readonly string[]): Promise<boolean> {
+    if (names.includes(GIT_FOLDER)) this.repositories.push(prefix + GIT_FOLDER);
     const isRead = names.includes(GIT_IGNORE)
       ? await this.#readPatterns(disk, prefix).catch(() => false)
       : !names.includes(placeholderOf(GIT_IGNORE));

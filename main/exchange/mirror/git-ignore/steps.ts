@@ -1,13 +1,11 @@
 /** The steps of a pass that concern `.gitignore`. */
-import { GIT_IGNORE, prefixesOf } from '../../../base/disk/git-ignore.ts';
+import { prefixesOf } from '../../../base/disk/git-ignore.ts';
 import { placeholderOf } from '../../../base/disk/program-files.ts';
-import { hashOfChunks } from '../../../base/formats/content-hash.ts';
 import { ApiError } from '../../../contract/api-error.ts';
 import type { MirrorProblem } from '../../../contract/index.ts';
 import { t } from '../../../shared/messages/ignore.ts';
+import { linkIfEqual } from '../equal-files.ts';
 import { toMirrorError } from '../problems.ts';
-import { newEntry } from '../push.ts';
-import { contentSizeAndType, fileMatchesVersion, isVersion, mirrorFileOriginOf } from '../versions.ts';
 import type { Workspace } from '../workspace.ts';
 
 /** A path without a file stays out for this long, because programs delete such files and write them again. */
@@ -36,16 +34,6 @@ export async function saveKeptOut({ tree, clock }: Workspace): Promise<void> {
   await keptOut.save();
 }
 
-/** Whether this pass is about to fetch the first `.gitignore` of a folder above a new file. */
-export function awaitsGitIgnore({ changed, unfetched, ledger, tree }: Workspace, path: string, key: string): boolean {
-  const folders = prefixesOf(path);
-  return prefixesOf(key).some((prefix, at) => {
-    const rules = prefix + GIT_IGNORE;
-    const isComing = changed.has(rules) && !unfetched.all.has(rules) && ledger.of(rules).length === 0;
-    return isComing && !tree.found.has((folders[at] ?? '') + GIT_IGNORE);
-  });
-}
-
 /**
  * As in git, the team's files sync even if a pattern matches them. Scans the ignored folders that they wait for, and
  * links the files that had the team's content when the mirror first saw them. Returns true if another pass is due.
@@ -54,7 +42,11 @@ export async function admitTeamFiles(space: Workspace): Promise<boolean> {
   const { tree, withheld } = space;
   let hasLinked = false;
   for (const [key, path] of withheld)
-    if (tree.keptOut.added.delete(path) && (await linkIfEqual(space, key, path))) hasLinked = true;
+    if (tree.keptOut.added.delete(path) && (await linkIfEqual(space, key, path, tree.ignored.get(path)))) {
+      withheld.delete(key);
+      tree.touch(path);
+      hasLinked = true;
+    }
   const needsScan = [...withheld.values()].some((path) =>
     prefixesOf(path).some((prefix) => isExcludedFolder(space, prefix.slice(0, -1))),
   );
@@ -77,27 +69,6 @@ export function listGitIgnoreProblems({ tree, ledger, withheld }: Workspace): re
 
 function isExcludedFolder({ tree }: Workspace, path: string): boolean {
   return tree.git.excluded.has(path) && tree.ignored.get(path)?.kind === 'folder';
-}
-
-/** A file that cannot be compared stays out. */
-async function linkIfEqual(space: Workspace, key: string, path: string): Promise<boolean> {
-  const { bucket, disk, team, ledger, tree, withheld, changed } = space;
-  const stat = tree.ignored.get(path);
-  if (stat?.kind !== 'file' || ledger.of(key).length > 0) return false;
-  const read = await team.moves.keys.read({ bucket, key }).catch(() => undefined);
-  const hash = await hashOfChunks(disk.read(path)).catch(() => undefined);
-  if (read === undefined || hash === undefined) return false;
-  const { stamp, id, size } = stat;
-  const file = { ...newEntry(path, key), hash, stamp, id, size };
-  for (const version of read.siblings.filter(isVersion)) {
-    if (!(await fileMatchesVersion(disk, file, version).catch(() => false))) continue;
-    await ledger.commit({ set: [{ ...file, ...mirrorFileOriginOf(read, [version]), ...contentSizeAndType(version) }] });
-    withheld.delete(key);
-    changed.add(key);
-    tree.touch(path);
-    return true;
-  }
-  return false;
 }
 
 function describe(paths: readonly string[], reason: 'nameTaken' | 'keptOut' | 'stillShared'): readonly MirrorProblem[] {

@@ -192,3 +192,76 @@ test('new files wait below an unreadable .gitignore, and the others sync', async
   disk.write('d/.gitignore', '.env');
   assert.deepEqual([await shared(mirrored), problemsOf(mirrored)], [['b.md', 'd/a.md', 'd/b.md'], []]);
 });
+
+async function running(): Promise<Mirrored> {
+  const mirrored = await Mirrored.start();
+  await save(mirrored, 'old.md');
+  return mirrored;
+}
+
+test('the files of a copy wait for its end, while other saves sync', async () => {
+  const mirrored = await running();
+  const { disk } = mirrored;
+  disk.write('app/.env', 'secret');
+  disk.write('old.md', 'saved');
+  for (let part = 0; part < 10; part += 1) {
+    disk.write('app/film', `part ${part}`);
+    await mirrored.run(500);
+  }
+  // A copy that has taken a while may also stall.
+  await mirrored.run(3_000);
+  assert.deepEqual(await mirrored.keys(), { 'old.md': ['saved'] });
+  disk.write('app/.gitignore', '.env');
+  await mirrored.run(10_000);
+  assert.deepEqual(await shared(mirrored), ['app/film', 'old.md']);
+});
+
+test('new files wait for a .gitignore that is being written or replaced', async () => {
+  const mirrored = await checkout('*.log');
+  const { disk } = mirrored;
+  disk.write('.gitignore', '');
+  await save(mirrored, '.env');
+  disk.write('.gitignore', '.env');
+  assert.deepEqual(await shared(mirrored), []);
+  disk.remove('.gitignore');
+  await mirrored.run(250);
+  disk.write('app/.env', 'secret');
+  await mirrored.run(1_500);
+  disk.write('.gitignore', '.env');
+  assert.deepEqual(await shared(mirrored), []);
+});
+
+test('new files wait while a repository arrives or git works in it, but not for good', async () => {
+  const mirrored = await running();
+  const { disk } = mirrored;
+  await save(mirrored, 'app/.env', 'app/.git/HEAD', 'app/a.md', 'bare/.git/HEAD', 'bare/a.md', 'new.md');
+  assert.deepEqual(await shared(mirrored), ['new.md', 'old.md']);
+  disk.write('app/.gitignore', '.env');
+  assert.deepEqual(await shared(mirrored), ['app/a.md', 'new.md', 'old.md']);
+  await save(mirrored, 'app/.git/index.lock', 'app/key.pem');
+  disk.write('app/.gitignore', '*.pem');
+  disk.remove('app/.git/index.lock');
+  await mirrored.run(5 * 60_000);
+  await mirrored.restart();
+  await save(mirrored, 'bare/b.md');
+  assert.deepEqual(await shared(mirrored), ['app/a.md', 'bare/a.md', 'bare/b.md', 'new.md', 'old.md']);
+});
+
+test('a .gitignore counts although no event has reported it', async () => {
+  const mirrored = await running();
+  const { disk } = mirrored;
+  disk.write('.env', 'secret');
+  await mirrored.run(500);
+  disk.onChange = () => undefined;
+  disk.write('.gitignore', '.env');
+  assert.deepEqual(await shared(mirrored), ['old.md']);
+});
+
+test('a teammate’s new pattern is fetched before a file is shared', async () => {
+  const mirrored = await checkout('*.log');
+  mirrored.disk.write('.env', 'secret');
+  await mirrored.run(500);
+  await mirrored.benWrites('.gitignore', '.env', 'text/plain');
+  await mirrored.team.run(2_000);
+  assert.deepEqual(await shared(mirrored), []);
+});
