@@ -30,7 +30,7 @@ async function setUp(t: TestContext, oldFiles = 0) {
   async function expectUnstored(reason: RegExp | null): Promise<void> {
     await team.until(async () => {
       const { safety, closing } = await ada.call('status', {});
-      assert.deepEqual([safety.verdict, closing.verdict], [reason ? 'unstored' : 'safe', 'safe']);
+      assert.deepEqual([safety.verdict, closing.verdict], Array(2).fill(reason ? 'unstored' : 'safe'));
       if (reason) assert.ok(safety.detail.includes(key) && reason.test(safety.detail), safety.detail);
       assert.deepEqual(await findingsAt(ada), reason ? ['warning unstored-files'] : []);
     }, 60_000);
@@ -105,6 +105,27 @@ test('an unfinished save and an unplugged drive are no alarm, unlike a save with
   rmSync(join(`${dir}-away`, OWN_FOLDER), { recursive: true });
   renameSync(`${dir}-away`, dir);
   await expectUnstored(/paused/);
+});
+
+// @tier ci
+test('a finished file that waits for the end of a copy is not safe to close', TIMEOUT, async (t) => {
+  const { team, ada, dir, expectUnstored } = await setUp(t);
+  mkdirSync(join(dir, 'app/.git'), { recursive: true });
+  writeFileSync(join(dir, 'app/.env'), 'secret');
+  await team.pass(30_000);
+  const { safety, closing } = await ada.call('status', {});
+  assert.deepEqual([safety.verdict, closing.verdict], ['saving', 'saving']);
+  writeFileSync(join(dir, 'app/.gitignore'), '.env');
+  await team.pass(30_000);
+  await expectUnstored(null);
+  mkdirSync(join(dir, 'app/lib/.git'), { recursive: true });
+  writeFileSync(join(dir, 'app/lib/a.md'), 'a');
+  assert.equal((await ada.call('startMirror', { bucket, dir })).state, 'synced');
+  const { keys } = await ada.call('keys', { bucket, prefix: 'app/' });
+  assert.deepEqual(
+    keys.map((row) => row.key),
+    ['app/.gitignore', 'app/lib/a.md'],
+  );
 });
 
 test('whoever opens a mirrored file second is told once, and windows see who has it open', TIMEOUT, async (t) => {

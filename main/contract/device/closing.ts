@@ -6,11 +6,11 @@ import type { Phrase } from '../phrase.ts';
  * machines if there are fewer.
  * - `safe`: all writes are replicated, and no hints are queued. A reader makes no writes.
  * - `covered`: all writes are replicated, but hints for offline members are queued.
- * - `saving`: some writes are being replicated, a saved working copy is being stored, or a conversion is running.
+ * - `saving`: some writes are being replicated, a saved or uploaded file is being stored, or a conversion is running.
  * - `waiting`: some writes are on too few machines, all other members are still joining, or a demoted device hands over.
  * - `here-only`: some writes are on no other machine.
  * - `alone`: this device is the only member that may write, or is in no team.
- * - `unstored`: a program has saved a working copy, and storing that save has failed.
+ * - `unstored`: storing a save of a working copy or in a mirror has failed, or waits for an answer.
  * - `read-only`: the disk rejects writes.
  */
 export type ClosingVerdict =
@@ -48,7 +48,6 @@ export interface Closing {
  * bucket's `w` and is on another machine. The verdicts are those of `closing`, except:
  * - `waiting`: some writes have not met their `w`, or other machines have not confirmed what is stored here. They have
  *   to after each start, and after a change of settings.
- * - `unstored`: also if a finished save in a mirror has failed, or is held by a pause.
  * - `one-copy`: other members may write, but some keys are kept on this machine only, because all members share its
  *   machine id, the others have no weight, or their bucket's `n` is 1. Waiting changes nothing.
  */

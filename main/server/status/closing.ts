@@ -1,6 +1,7 @@
 /**
  * Decides whether this device is safe to close. `safetyOf` answers for the window, the quit dialog and the command
- * line. `closingOf` answers for programs, and covers only the writes made here since startup and the queued hints.
+ * line. `closingOf` answers for programs, and counts only the writes made here since startup and the queued hints.
+ * `withFiles` completes both.
  */
 import type { SafetySnapshot } from '../../../p2p/index.ts';
 import type { HeldSave } from '../../base/disk/saves.ts';
@@ -87,32 +88,19 @@ function safetySinceStart(facts: SafetyFacts): Safety {
   return says(base.verdict, t.phrase('safe'), sentences(t.phrase('copiedDetail'), ...absent));
 }
 
-/** Unlike `closing`, `safety` also covers a large file that has not arrived completely. */
-export function whileReceiving(safety: Safety): Safety {
-  if (!safety.isSafe && safety.verdict !== 'one-copy') return safety;
-  const phrases = { words: t.phrase('syncing'), detail: t.phrase('receivingDetail') };
-  return {
-    ...safety,
-    verdict: 'saving',
-    isSafe: false,
-    words: phrases.words.text,
-    detail: phrases.detail.text,
-    phrases,
-  };
+/** Adds the files that are not stored yet to a verdict. Only a read-only disk is worse than a held save. */
+export function withFiles<T extends Safety>(before: T, held: readonly HeldSave[], isArriving: boolean): T {
+  if (held.length > 0 && before.verdict !== 'read-only') return unsafe(before, 'unstored', unstoredPhrases(held));
+  if (!isArriving || (!before.isSafe && before.verdict !== 'one-copy')) return before;
+  return unsafe(before, 'saving', { words: t.phrase('syncing'), detail: t.phrase('receivingDetail') });
 }
 
-/** Unlike `closing`, `safety` also covers the saves in mirrors. Only a read-only disk is worse. */
-export function withHeldSaves(safety: Safety, held: readonly HeldSave[]): Safety {
-  if (held.length === 0 || safety.verdict === 'read-only') return safety;
-  const phrases = unstoredPhrases(held);
-  return {
-    ...safety,
-    verdict: 'unstored',
-    isSafe: false,
-    words: phrases.words.text,
-    detail: phrases.detail.text,
-    phrases,
-  };
+function unsafe<T extends Safety>(
+  before: T,
+  verdict: ClosingVerdict,
+  phrases: Required<NonNullable<Closing['phrases']>>,
+): T {
+  return { ...before, verdict, isSafe: false, words: phrases.words.text, detail: phrases.detail.text, phrases };
 }
 
 /** Programs rely on `words` and `detail`, which count keys and hints. The window's only figure is `changes`. */
@@ -158,15 +146,7 @@ export function closingOf(facts: ClosingFacts): Closing {
 /** The verdict during a conversion of the data folder. A lasting warning from before it takes precedence. */
 export function closingWhileConverting<T extends Safety>(before: T, { to }: Conversion): T {
   if (!before.isSafe && before.verdict !== 'saving') return before;
-  const phrases = { words: t.phrase('converting', { to }), detail: t.phrase('convertingDetail') };
-  return {
-    ...before,
-    verdict: 'saving',
-    isSafe: false,
-    words: phrases.words.text,
-    detail: phrases.detail.text,
-    phrases,
-  };
+  return unsafe(before, 'saving', { words: t.phrase('converting', { to }), detail: t.phrase('convertingDetail') });
 }
 
 /** Returns the worst verdict that applies. */

@@ -11,7 +11,7 @@ import type { Files } from '../../data/files/files.ts';
 import type { TeamLevel } from '../../team/level.ts';
 import type { DeviceReports } from '../../team/reports/device-reports.ts';
 import { english, type Text } from '../../shared/phrases.ts';
-import { type ClosingFacts, closingOf, type SafetyFacts, safetyOf, whileReceiving, withHeldSaves } from './closing.ts';
+import { type ClosingFacts, closingOf, type SafetyFacts, safetyOf, withFiles } from './closing.ts';
 import { copiesOf } from './copies.ts';
 import { countUnsyncedChanges } from './unsynced-changes.ts';
 import type {
@@ -185,15 +185,14 @@ function closingFrom(source: StatusSource): Pick<Status, 'closing' | 'safety'> {
   // `closing` counts one copy as enough if the ring has no place for another, but must not call it safe in words.
   const { words, detail, phrases } = safety;
   const isMisleading = closing.isSafe && safety.verdict === 'one-copy';
-  return {
-    closing: isMisleading ? { ...closing, words, detail, ...(phrases && { phrases }) } : closing,
-    safety: withFiles(safety, source),
-  };
+  const worded = isMisleading ? { ...closing, words, detail, ...(phrases && { phrases }) } : closing;
+  return { closing: withDeviceFiles(worded, source), safety: withDeviceFiles(safety, source) };
 }
 
-function withFiles(safety: Status['safety'], source: StatusSource): Status['safety'] {
+function withDeviceFiles<T extends Status['safety']>(verdict: T, source: StatusSource): T {
+  const { held, isStoring = false } = source.unstoredFiles();
   const isReceiving = source.engine() !== undefined && source.session.files.uploads.isReceiving;
-  return withHeldSaves(isReceiving ? whileReceiving(safety) : safety, source.unstoredFiles().held);
+  return withFiles(verdict, held, isStoring || isReceiving);
 }
 
 function placementFacts(

@@ -8,7 +8,11 @@ import { finding, SHOWN_MAX } from './finding.ts';
 export function unstoredFilesOf(copies: readonly WorkingCopy[], mirrored?: UnstoredSaves): UnstoredSaves {
   const failed = copies.flatMap(({ path, error }) => (error ? [{ path, reason: error.phrase ?? error.message }] : []));
   const saving = copies.filter(({ state }) => state === 'saving').map(({ path }) => path);
-  return { held: [...failed, ...(mirrored?.held ?? [])], writing: [...saving, ...(mirrored?.writing ?? [])] };
+  return {
+    ...mirrored,
+    held: [...failed, ...(mirrored?.held ?? [])],
+    writing: [...saving, ...(mirrored?.writing ?? [])],
+  };
 }
 
 /** A sentence with the number of files, and one for each of the first `max`. */
