@@ -328,7 +328,11 @@ export const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | 
       const items = view.filter(({ place }) => nameOf(place).bucket === mirror?.bucket);
       const deletions = model.folderDeletions.filter(({ folder }) => folder === `${mirror?.bucket}/`);
       const isPaused = mirror?.question?.reason === 'folder-deleted';
-      if (isPaused ? deletions.length === 0 || items.length > 0 : mirror?.state !== 'synced')
+      // A mirror that has not followed its folder pauses at the old place if the folder is deleted at a new one.
+      const isDeletedElsewhere =
+        model.folderMoves.some(({ from }) => from === `${mirror?.bucket}/`) &&
+        model.folderMoves.some(({ to }) => model.folderDeletions.some(({ folder }) => to.startsWith(folder)));
+      if (isPaused ? (deletions.length === 0 && !isDeletedElsewhere) || items.length > 0 : mirror?.state !== 'synced')
         yield `the mirror of ${device.name} is ${mirror?.state}: ${mirror?.error?.message}`;
       const events = [...model.things.values(), model.folderMoves].flat();
       const isLast = (one: Moment) => [started, ...events].every((event) => event.step === one.step || saw(one, event));
