@@ -101,6 +101,7 @@ export const OPTIONS = {
   deleted: { help: 'Include deleted keys' },
   loose: { help: 'Also match parts of words, other spellings and one typo' },
   folder: { help: 'Treat KEY as a prefix' },
+  erase: { value: 'true|false', help: 'Erase the moved keys in this team, or leave them in its Trash' },
   yes: { help: 'Skip the confirmation prompt' },
   force: { help: "Don't wait for other devices to sync" },
   forget: { help: 'Stop connecting to an address, or stop keeping a file' },

@@ -73,7 +73,7 @@ async function restore(team: VirtualTeam, device: Device, backup: string | { fil
 }
 
 async function send(from: Device, to: Device, key: string, move = true) {
-  const { id } = await from.call('startTeamCopy', { team: to.name, bucket, keys: [key], move });
+  const { id } = await from.call('startTeamCopy', { team: to.name, bucket, keys: [key], move, erase: false });
   return { id, failures: (await from.call('awaitJob', { id })).failures.map(({ code }) => code) };
 }
 

@@ -117,7 +117,13 @@ test('a move from another team prevents a conversion until it has ended', TIMEOU
   // The move pauses after its import into the other team has ended.
   const { links } = ada.member.backend.activeSession;
   const { mock } = t.mock.method(links, 'linkedAmong', () => team.clock.sleep(5_000).then(() => []));
-  const { id } = await ada.call('startTeamCopy', { team: 'mine', bucket: NAME.bucket, keys: [NAME.key], move: true });
+  const { id } = await ada.call('startTeamCopy', {
+    team: 'mine',
+    bucket: NAME.bucket,
+    keys: [NAME.key],
+    move: true,
+    erase: false,
+  });
   await team.until(() => assert.ok(mock.callCount() > 0));
   await assert.rejects(offer(mine), { code: 'OVERLOADED' });
   await team.until(async () => assert.equal((await ada.call('job', { id })).state, 'done'));

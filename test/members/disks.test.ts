@@ -75,7 +75,9 @@ async function setUp(t: TestContext, merging: 'auto' | 'people' = 'auto') {
     async depart() {
       const home = await team.add('home');
       await home.call('createTeam', { name: 'Only me', partitions: 4 });
-      const job = { id: (await ada.call('startTeamCopy', { team: 'home', bucket, keys: [KEY], move: true })).id };
+      const job = {
+        id: (await ada.call('startTeamCopy', { team: 'home', bucket, keys: [KEY], move: true, erase: false })).id,
+      };
       await ada.call('awaitJob', job);
       assert.equal((await ada.call('awaitTeamCopy', job)).removed, 1);
       return { home, undo: () => ada.call('undoTeamCopy', job).then(() => ada.call('awaitJob', job)) };

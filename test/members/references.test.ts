@@ -37,7 +37,10 @@ async function importFiles(device: Device, dir: string, into = bucket) {
 }
 
 async function send(from: Device, to: Device, key: string) {
-  return finish(from, await from.call('startTeamCopy', { team: to.name, bucket, keys: [key], move: true }));
+  return finish(
+    from,
+    await from.call('startTeamCopy', { team: to.name, bucket, keys: [key], move: true, erase: false }),
+  );
 }
 
 async function otherTeam(team: VirtualTeam): Promise<Device> {

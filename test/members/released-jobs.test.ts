@@ -12,6 +12,7 @@ import type { Job } from '../../main/contract/index.ts';
 import { TIMEOUT } from '../patience.ts';
 import { untar } from '../untar.ts';
 import { withDiskStores } from './disk-stores.ts';
+import { unpackTeam } from './released-devices.ts';
 import { type Device, VirtualTeam } from './virtual-team.ts';
 
 /** The text of each key is `old KEY` or `new KEY`. With `ends`, only the first and last key exist, and are old. */
@@ -119,5 +120,25 @@ test('the finished and the killed jobs of 0.6 are listed, complete, and can be u
         await assertContent(before, 'none');
       }
     });
+  assert.deepEqual([...ada.errors, ...home.errors], []);
+});
+
+/** In each bucket, 0.10 has moved a note with a comment, and a file, to `home`. One move has deleted only the note. */
+test('the moves of 0.10 to another team finish without erasing, and can be undone', TIMEOUT, async (t) => {
+  const team = await unpackTeam(t, 'team-moves-e0e8b487', ['ada', 'home']);
+  const [home, ada] = [await team.open('home'), await team.open('ada')];
+  const { copies } = await ada.call('teamCopies', {});
+  assert.deepEqual(copies.map(({ bucket }) => bucket).sort(), ['done', 'interrupted']);
+  const values = Object.entries({ 'Pay.md': 'note', 'Scan.png': 'scan' });
+  for (const { id, bucket } of copies) {
+    await ada.call('awaitJob', { id });
+    const { state, removed, erase } = await ada.call('awaitTeamCopy', { id });
+    const { items } = await ada.call('trashItems', { bucket });
+    assert.deepEqual([state, removed, erase, items.length], ['done', 2, undefined, 2]);
+    await ada.call('undoJob', { id });
+    assert.equal((await ada.call('awaitJob', { id })).state, 'undone');
+    assert.deepEqual([await readValues(ada, bucket), await readValues(home, bucket)], [values, []]);
+    assert.partialDeepStrictEqual((await ada.call('comments', { bucket, key: 'Pay.md' })).comments, [{ text: 'Why?' }]);
+  }
   assert.deepEqual([...ada.errors, ...home.errors], []);
 });

@@ -184,7 +184,7 @@ test('a record that left the team is erased although its titles were reused', TI
   await (await team.add('mine')).call('createTeam', { name: 'mine', partitions: 16 });
   await save(ada, 'Draft', 'private 1', 'private 2');
   await move(ada, 'Draft', 'Plan');
-  const { id } = await ada.call('startTeamCopy', { team: 'mine', bucket, keys: ['Plan'], move: true });
+  const { id } = await ada.call('startTeamCopy', { team: 'mine', bucket, keys: ['Plan'], move: true, erase: false });
   assert.deepEqual((await ada.call('awaitJob', { id })).failures, []);
   await save(ada, 'Plan', 'b1', 'b2');
   await ada.call('put', { bucket, key: 'Draft', value: 'c1', ...TEXT });

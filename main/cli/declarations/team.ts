@@ -152,11 +152,12 @@ are copied, but comments aren't.`,
       defineCommand('move-to', {
         words: 'TEAM BUCKET [KEY]',
         does: 'Move a key or folder to another team',
-        options: ['folder', 'bucket', 'dry-run'],
+        options: ['folder', 'bucket', 'erase', 'dry-run'],
         optionHelp: { bucket: 'Move to this bucket in the other team' },
-        more: `Works like "ringleaf copy-to", then deletes the copied keys from this team. Comments move too. The
-history stays in this team, whose members can still read the keys in the Trash.`,
-        examples: ["ringleaf move-to 'Only me' archive --folder"],
+        more: `Works like "ringleaf copy-to", then deletes the copied keys from this team. Comments move too, but
+the history doesn't. With --erase true, it is gone from both teams. With --erase false, this team's
+members can still read the keys in the Trash. Without --erase, a terminal asks.`,
+        examples: ["ringleaf move-to 'Only me' archive --folder --erase true"],
         load: async () => (await import('../team/teams-command.ts')).moveTo,
       }),
       defineCommand('copies', {

@@ -116,11 +116,16 @@ async function ask(call: Invocation, { neighbours }: NeighboursInfo, wanted: str
 
 /** Ctrl-C and end of input count as no. */
 export async function saysYes(question: string): Promise<boolean> {
+  return (await askYesOrNo(question)) === true;
+}
+
+/** Returns `undefined` for any other answer, and if the input ends. */
+export async function askYesOrNo(question: string): Promise<boolean | undefined> {
   const terminal = createInterface({ input: standardInput(), output: process.stderr });
   const gone = new Promise<string>((resolve) => terminal.once('close', () => resolve('')));
   const said = await Promise.race([terminal.question(question), gone]);
   terminal.close();
-  return isYes(said);
+  return isYes(said) || (/^no?$/i.test(said.trim()) ? false : undefined);
 }
 
 const isYes = (said: string): boolean => /^y(es)?$/i.test(said.trim());

@@ -6,6 +6,7 @@ import { CliError, exitCodeOf, failureCode, type ExitCode } from '../exit-codes.
 import { followJobInTerminal, warnOfStaleLinks } from '../output/follow-job.ts';
 import type { Invocation } from '../invocation.ts';
 import { show as printable, showName, showState, formatTerminalTable } from '../output/table.ts';
+import { askYesOrNo } from './neighbour-commands.ts';
 
 export async function teams(call: Invocation): Promise<ExitCode> {
   const [action] = call.words;
@@ -102,12 +103,29 @@ async function start(call: Invocation, move: boolean): Promise<ExitCode> {
   if (key === undefined && !isFolder) throw new CliError(1, 'KEY is missing; for the whole bucket, use --folder');
   const selected = isFolder ? { folders: [key ?? ''] } : { keys: [key ?? ''] };
   const body = { team, bucket, ...selected, toBucket: call.option('bucket'), move, dryRun: call.dryRun };
-  const started = await call.api.startTeamCopy(body);
+  const started = await call.api.startTeamCopy({ ...body, ...(move && { erase: await chooseErase(call) }) });
   for (const { message } of started.expiryWarnings ?? []) call.warn(printable(message));
   if (started.encryptionWarning !== undefined) call.warn(printable(started.encryptionWarning));
   const copy = await ended(call, started);
   if (call.dryRun) await call.api.stopTeamCopy({ id: copy.id });
   return report(call, copy);
+}
+
+/** @throws CliError (exit 1) without a choice. A dry run needs none. */
+async function chooseErase(call: Invocation): Promise<boolean> {
+  const given = call.option('erase');
+  if (given === 'true' || given === 'false') return given === 'true';
+  if (given !== undefined) throw new CliError(1, '--erase must be true or false');
+  if (call.dryRun) return false;
+  if (!standardInput().isTTY || !process.stderr.isTTY)
+    throw new CliError(
+      1,
+      'add --erase true to erase the keys in this team, after which their history is gone from both teams, or --erase false to leave them readable in its Trash',
+    );
+  call.warn("moved keys stay readable in this team's Trash; if you erase them, their history is gone from both teams");
+  const erase = await askYesOrNo('Erase them in this team? [y/n] ');
+  if (erase === undefined) throw new CliError(1, 'nothing was moved; answer y or n');
+  return erase;
 }
 
 async function ended(call: Invocation, started: TeamCopy): Promise<TeamCopy> {
@@ -123,17 +141,22 @@ function report(call: Invocation, copy: TeamCopy): ExitCode {
   if (copy.failed > copy.failures.length) call.warn(`and ${copy.failed - copy.failures.length} more`);
   warnOfStaleLinks(call, copy);
   if (copy.maybeStale === true) call.warn('offline devices may have more keys or newer versions');
-  if (copy.removed > 0) call.warn('the history stays in this team, whose members can still read the keys in the Trash');
+  const { removed, erased = 0 } = copy;
+  const readable = erased === 0 ? 'the keys' : `${removed - erased} of the keys`;
+  if (erased < removed)
+    call.warn(`the history stays in this team, whose members can still read ${readable} in the Trash`);
   if (copy.error === undefined) return failureCode(copy.failures.map(({ code }) => code));
   call.warn(copy.error.message);
   return exitCodeOf(copy.error.code);
 }
 
-function summaryOf({ id, state, move, written, unchanged, removed, shared, kept, failed }: TeamCopy): string {
+function summaryOf(copy: TeamCopy): string {
+  const { id, state, move, erase, written, unchanged, removed, erased = 0, shared, kept, failed } = copy;
   if (state === 'preview') return `would copy ${written}, there already ${unchanged}, left out ${failed}`;
   if (state === 'undone')
     return `undone; ${kept} stay in the other team, because they changed there or are missing here`;
-  const here = move ? `, deleted here ${removed}, shared files kept here ${shared}` : '';
+  const erasure = erase === true ? `, erased here ${erased}` : '';
+  const here = move ? `, deleted here ${removed}${erasure}, shared files kept here ${shared}` : '';
   const failures = failed > 0 ? `, failed ${failed}` : '';
   const outcome = showState(state, written + unchanged, failed);
   return `${outcome}: copied ${written}, there already ${unchanged}${here}${failures}; copy ${id}`;

@@ -40,6 +40,11 @@ export interface TeamsCalls {
     /** Names the target folder by its title instead. A folder is created if none has it. */
     readonly toTitle?: string;
     readonly move?: boolean;
+    /**
+     * Required with `move`. `true` erases the moved records from this team's Trash, so their history is gone from both
+     * teams. `false` leaves them there, where every member can read them.
+     */
+    readonly erase?: boolean;
     readonly dryRun?: boolean;
   }) => StartedTeamCopy;
   /** Writes a previewed copy. It goes on without its client, and after a restart. */
@@ -50,7 +55,10 @@ export interface TeamsCalls {
   teamCopies: (params: Record<string, never>) => { readonly copies: readonly TeamCopy[] };
   /** Stops a copy and keeps what it has done. A preview is discarded. */
   stopTeamCopy: (params: { readonly id: string }) => TeamCopy;
-  /** Starts restoring what a move has deleted here, and then reverting the writes in the other team. */
+  /**
+   * Starts restoring what a move has deleted here, and then reverting the writes in the other team. An erased record is
+   * copied back as it was moved. If the other team no longer has that version, the undo fails and changes nothing.
+   */
   undoTeamCopy: (params: { readonly id: string }) => TeamCopy;
 }
 
@@ -103,7 +111,9 @@ export interface TeamCopy {
   /** Present if the request named the target folder by its title. */
   readonly toTitle?: string;
   readonly move: boolean;
-  /** A move is `removing` while it deletes the copied keys here. */
+  /** Whether the move erases what it deletes. Absent for a copy, and for a move that 0.10 has begun. */
+  readonly erase?: boolean;
+  /** A move is `removing` while it deletes and erases the copied keys here. */
   readonly state: 'reading' | 'preview' | 'copying' | 'removing' | 'done' | 'stopped' | 'undoing' | 'undone' | 'failed';
   /** The keys that this state has processed. */
   readonly done: number;
@@ -117,6 +127,8 @@ export interface TeamCopy {
   readonly unchanged: number;
   /** The keys that a move has deleted here. */
   readonly removed: number;
+  /** Those of `removed` that the move has erased. The others are in the Trash. Absent if `erase` is. */
+  readonly erased?: number;
   /** The files that a move has copied and left here, because other keys may link to them. */
   readonly shared: number;
   /** After an undo: the keys that stay in the other team, because they changed there or this team lacks them. */

@@ -1,6 +1,6 @@
 /** Lists the items in the Trash with their versions. */
 import { contextOfToken, EXPIRED_TYPE, isInternalBucket } from '../../../p2p/index.ts';
-import type { CausalContext, IndexEntry, ReadSibling } from '../../../p2p/index.ts';
+import type { CausalContext, HistoryOutcome, IndexEntry, ReadSibling } from '../../../p2p/index.ts';
 import type { KeyName, Params, TrashPage, TrashRow, TrashScope } from '../../contract/index.ts';
 import type { OfflineDeviceCollector } from '../../base/engine/away.ts';
 import { excusingSignedOff } from '../../base/engine/signed-off.ts';
@@ -13,6 +13,7 @@ import { toIso, toKeyPage, unlessUnreachable } from '../../base/engine/outcomes.
 import { openKeys } from '../../base/engine/keys.ts';
 import { KEYS_LIMIT_MAX } from '../../base/formats/schemas.ts';
 import { MOVED_TYPE } from '../../base/formats/values.ts';
+import { isDeletion } from '../moves/moving/writes.ts';
 import { folderMarksIn } from '../moves/write-marks.ts';
 import { mayHaveReplaced, type Remains, collectRemains, replacedAt } from '../moves/deleted/deleted-records.ts';
 import { contextOf, covering, isLive } from '../../base/formats/versions.ts';
@@ -65,6 +66,22 @@ export async function trashItems(
   if (version !== undefined) return items.filter(({ dots }) => dots.includes(version));
   // A key alone names nothing while it has a value.
   return key === undefined || items.some(({ deletedAt }) => deletedAt > 0) ? items : [];
+}
+
+/** Lists one item for each deleted record in a key's history, also in a plain bucket, and also if it was emptied. */
+export async function deletedRecordsIn(
+  ports: MovePorts,
+  name: KeyName,
+  history: HistoryOutcome,
+): Promise<readonly TrashItem[]> {
+  const { siblings } = history;
+  const isDeleted = siblings.length > 0 && siblings.every(isDeletion);
+  const replaced = await replacedAt(ports, name, history, { withLast: !isDeleted && !siblings.some(isLive) });
+  const items = replaced.map(({ last, remains }) => itemOf(name, 0, [last], remains));
+  if (!isDeleted) return items;
+  const deletedAt = Math.max(...siblings.map(({ writtenAt }) => writtenAt));
+  const own = await collectRemains(ports, name, history, replaced, { sparesEarlier: true });
+  return [itemOf(name, deletedAt, siblings, own), ...items];
 }
 
 /** Lists the deleted records of one page of keys. */
@@ -186,18 +203,10 @@ async function rowsAt(
 async function itemsAt(ports: MovePorts, { name, deletion, withLast }: Candidate): Promise<readonly TrashItem[]> {
   const history = await ports.keys.history(name);
   const { siblings } = history;
-  const itemOf = (deletedAt: number, last: readonly ReadSibling[], remains: readonly Remains[]): TrashItem => ({
-    ...name,
-    deletedAt,
-    dots: last.map(({ dot }) => dot),
-    marks: folderMarksIn(covering(last)),
-    versions: remains.map(({ bucket, key, context }) => ({ bucket, key, context })),
-    footprint: footprintOf([...new Set(remains.flatMap(({ versions }) => versions))]),
-  });
   const replaced = await replacedAt(ports, name, history, { withLast });
   // In a plain bucket, a deleted record that a move has replaced is part of the key's item.
   const [listed, unlisted] = isFollowedIn(ports, name.bucket) ? [replaced, []] : [[], replaced];
-  const items = listed.map(({ last, remains }) => itemOf(0, [last], remains));
+  const items = listed.map(({ last, remains }) => itemOf(name, 0, [last], remains));
   // The key may have been written since it was listed.
   if (
     deletion === undefined ||
@@ -206,5 +215,21 @@ async function itemsAt(ports: MovePorts, { name, deletion, withLast }: Candidate
   )
     return items;
   const remains = [...(await collectRemains(ports, name, history, listed)), ...unlisted.flatMap((one) => one.remains)];
-  return [itemOf(deletion.writtenAt, siblings, remains), ...items];
+  return [itemOf(name, deletion.writtenAt, siblings, remains), ...items];
+}
+
+function itemOf(
+  name: KeyName,
+  deletedAt: number,
+  last: readonly ReadSibling[],
+  remains: readonly Remains[],
+): TrashItem {
+  return {
+    ...name,
+    deletedAt,
+    dots: last.map(({ dot }) => dot),
+    marks: folderMarksIn(covering(last)),
+    versions: remains.map(({ bucket, key, context }) => ({ bucket, key, context })),
+    footprint: footprintOf([...new Set(remains.flatMap(({ versions }) => versions))]),
+  };
 }

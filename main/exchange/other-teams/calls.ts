@@ -151,10 +151,12 @@ export const TEAM_COPY_CALLS = defineCalls<TeamsHost>()({
         toBucket: optional(userBucket),
         toTitle: optional(folderTitleSchema),
         move: optionalFlag,
+        erase: optionalFlag,
         dryRun: optionalFlag,
       }),
       v.check(({ keys = [], folders = [] }) => keys.length + folders.length > 0, 'at least one of keys or folders'),
       v.check((given) => given.toBucket === undefined || given.toTitle === undefined, 'either toBucket or toTitle'),
+      v.check((given) => given.move === true || given.erase !== true, 'erase only with move'),
     ),
     http: {
       method: 'POST',

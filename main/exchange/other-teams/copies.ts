@@ -16,14 +16,16 @@ import { initializeTitle } from '../../data/folders/titles.ts';
 import type { ImportJob } from '../imports/import-job.ts';
 import { t } from '../../shared/messages/teams.ts';
 import { COPY_STATE, type CopyState, keysFile, readSavedKeys, type SavedKeys } from './copy-record.ts';
+import { eraseMoved } from './erasure.ts';
 import { MovedComments } from './moved-comments.ts';
-import type { CopyPorts, CopyTeam } from './ports.ts';
-import { onlyInTarget, removeCopied, restoreRemoved, type Removal } from './removal.ts';
+import type { CopyPorts, CopyTeam, MoveTeams } from './ports.ts';
+import { removeCopied, type Removal } from './removal.ts';
+import { onlyInTarget, restoreRemoved } from './restoration.ts';
 import { CopySelection, copyDestinationOf } from './selection.ts';
 
 /** The copies out of one team. The calls with an id throw ApiError `NOT_FOUND`. */
 export interface Copies {
-  /** @throws ApiError `NOT_FOUND`, `TEAM_UNAVAILABLE`, `NO_TEAM`, `FORBIDDEN`, `OVERLOADED`. */
+  /** @throws ApiError `BAD_REQUEST`, `NOT_FOUND`, `TEAM_UNAVAILABLE`, `NO_TEAM`, `FORBIDDEN`, `OVERLOADED`. */
   start(params: Params<'startTeamCopy'>): Promise<Result<'startTeamCopy'>>;
   list(): readonly TeamCopy[];
   run(id: string): TeamCopy;
@@ -44,7 +46,7 @@ export async function startCopies(jobs: Jobs, ports: CopyPorts): Promise<Copies>
   const readKeysOf = new WeakMap<CopyJob, SavedKeys>();
   const runner = await jobs.open<CopyState>({
     name: 'copy',
-    version: 3,
+    version: 4,
     schema: COPY_STATE,
     limits: { running: RUNNING_MAX, refusal: () => t.phrase('tooManyCopies', { max: RUNNING_MAX }) },
     unknown: () => t.phrase('unknownCopy'),
@@ -54,7 +56,7 @@ export async function startCopies(jobs: Jobs, ports: CopyPorts): Promise<Copies>
       details: infoOf(job),
     }),
     hasChanged: ({ written, removed }) => written + removed > 0,
-    run: (job) => write(ports, job),
+    run: (job) => write(ports, job).finally(() => eraseRemoved(ports, job)),
     undo: (job) => revert(ports, job),
     // The import may have failed, or its team may be gone.
     discard: (job) =>
@@ -74,7 +76,8 @@ export async function startCopies(jobs: Jobs, ports: CopyPorts): Promise<Copies>
 
   return {
     async start(params) {
-      const { bucket, toTitle, keys = [], folders = [], move = false, dryRun = false } = params;
+      const { bucket, toTitle, keys = [], folders = [], move = false, erase, dryRun = false } = params;
+      if (move && erase === undefined) throw new ApiError('BAD_REQUEST', t.phrase('eraseRequired'));
       const team = ports.idOf(params.team);
       const source = await ports.team(ports.id);
       const target = await ports.team(team);
@@ -105,6 +108,7 @@ export async function startCopies(jobs: Jobs, ports: CopyPorts): Promise<Copies>
         toBucket,
         ...(toTitle !== undefined && { toTitle }),
         move,
+        ...(move && { erase: erase === true, erased: 0 }),
         ...tally,
         ...references,
         phase: 'reading',
@@ -187,6 +191,7 @@ async function write(ports: CopyPorts, job: CopyJob): Promise<void> {
         bucket === selected.bucket && (keys.has(key) || selected.folders.some((prefix) => key.startsWith(prefix))),
       isNamed: ({ bucket, key }) => bucket === selected.bucket && keys.has(key),
       job,
+      erases: job.state.erase === true,
       signal: job.signal,
       onResults: (results) => count(job, results),
     },
@@ -194,12 +199,22 @@ async function write(ports: CopyPorts, job: CopyJob): Promise<void> {
   );
 }
 
+/** Also runs after a stop or a failure, for the records that were deleted until then. */
+async function eraseRemoved(ports: CopyPorts, job: CopyJob): Promise<void> {
+  if (job.state.erase !== true) return;
+  const { erased, failures } = await eraseMoved(await teamsOf(ports, job), job, job.signal);
+  // A restart resets `removed`, and the run may have ended before it counted again.
+  const removed = Math.max(job.state.removed, erased + failures.length);
+  job.report({ removed, erased, ...withFailures(job.state, failures) });
+}
+
 /** The source is restored first, so that a failure leaves the keys in both teams. */
 async function revert(ports: CopyPorts, job: CopyJob): Promise<void> {
   const { signal } = job;
-  const source = await ports.team(ports.id);
-  const places = await restoreRemoved(source, job, signal);
-  job.report({ removed: 0 });
+  const teams = await teamsOf(ports, job);
+  const { source } = teams;
+  const places = await restoreRemoved(teams, job, signal);
+  job.report({ removed: 0, ...(job.state.erased !== undefined && { erased: 0 }) });
   const { target, imported } = await findTargetImport(ports, job);
   await imported.job.stop();
   const { selected, copied } = await readSavedKeys(job);
@@ -254,12 +269,19 @@ function count(job: CopyJob, results: readonly Removal[]): void {
   });
 }
 
-async function findTargetImport(
-  ports: CopyPorts,
-  { state }: CopyJob,
-): Promise<{ target: CopyTeam; imported: ImportJob }> {
+async function teamsOf(ports: CopyPorts, job: CopyJob): Promise<MoveTeams> {
+  return { source: await ports.team(ports.id), openTarget: () => findTarget(ports, job) };
+}
+
+async function findTarget(ports: CopyPorts, { state }: CopyJob): Promise<CopyTeam> {
   const target = await ports.team(state.team);
-  const imported = target.teamId === state.targetTeamId ? target.imports.find(state.importId) : undefined;
+  if (target.teamId !== state.targetTeamId) throw new ApiError('NOT_FOUND', t.phrase('unknownCopy'));
+  return target;
+}
+
+async function findTargetImport(ports: CopyPorts, job: CopyJob): Promise<{ target: CopyTeam; imported: ImportJob }> {
+  const target = await findTarget(ports, job);
+  const imported = target.imports.find(job.state.importId);
   if (imported === undefined) throw new ApiError('NOT_FOUND', t.phrase('unknownCopy'));
   return { target, imported };
 }

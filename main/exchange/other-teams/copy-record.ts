@@ -32,6 +32,7 @@ export const COPY_STATE = reported<CopyState>({
   team: v.string(),
   bucket: v.string(),
   move: v.boolean(),
+  erase: v.exactOptional(v.boolean()),
 });
 
 const texts = v.array(v.string());

@@ -1,6 +1,6 @@
 /**
- * Takes comments along with a move to another team. The job's folder lists only their ids, so that the source keeps no
- * text. Each step can be repeated.
+ * Takes comments along with a move to another team. The job's folder lists only their ids and hashes, so that the source
+ * keeps no text. Each step can be repeated.
  *
  *     copy ─► save ─► the record is deleted ─► erase        undo: restore ─► the copy is deleted ─► eraseCopies
  */
@@ -9,14 +9,14 @@ import { join } from 'node:path';
 import * as v from 'valibot';
 import { createWriteId, writeKind } from '../../../p2p/write-id.ts';
 import { ApiError } from '../../contract/api-error.ts';
-import type { CommentName } from '../../contract/collaboration/comments.ts';
+import type { CommentContent, CommentName } from '../../contract/collaboration/comments.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
 import { setUp } from '../../base/engine/internal-buckets.ts';
 import { type Keys, openKeys } from '../../base/engine/keys.ts';
 import { savedFile, type SavedFile } from '../../base/runtime/saved.ts';
 import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
-import { commentKey, hasComments } from '../../data/comments/format.ts';
+import { commentKey, commentTextsOf, decodeComment, hasComments } from '../../data/comments/format.ts';
 import { joinValues } from '../../data/comments/thread-format.ts';
 import {
   readCommentCopies,
@@ -26,12 +26,13 @@ import {
   valuesOf,
 } from '../../data/comments/threads.ts';
 import { findRecord, Ids } from '../../data/ids/ids.ts';
-import { isLive } from '../../base/formats/versions.ts';
+import { hashOfParts, isLive } from '../../base/formats/versions.ts';
 import type { JobFolder } from '../../base/runtime/job.ts';
 import { DELETION, UndoJournal } from '../../data/undo/journal.ts';
 import { mapLimit } from '../../shared/each-limit.ts';
 import { t } from '../../shared/messages/teams.ts';
 import { keyId } from '../../shared/same-key.ts';
+import { SerialQueue } from '../../shared/serial-queue.ts';
 import type { CopyTeam } from './ports.ts';
 
 const THREAD = v.object({
@@ -40,6 +41,8 @@ const THREAD = v.object({
   sourceIds: v.array(v.string()),
   targetId: v.string(),
   comments: v.array(v.object({ record: v.string(), id: v.string() })),
+  /** The hashes of the texts that were moved. Jobs before format 4 have none. */
+  texts: v.exactOptional(v.array(v.string())),
 });
 type Thread = v.InferOutput<typeof THREAD>;
 type Side = Pick<CopyTeam, 'engine'> & { readonly access: Keys };
@@ -49,7 +52,9 @@ export class MovedComments {
   readonly #target: Side;
   readonly #file: SavedFile<{ threads: Thread[] }>;
   readonly #threads = new Map<string, Thread>();
-  #needsSave = false;
+  readonly #saves = new SerialQueue();
+  #changes = 0;
+  #savedChanges = 0;
 
   private constructor(source: CopyTeam, target: CopyTeam, job: JobFolder) {
     this.#source = { ...source, access: openKeys(source.engine) };
@@ -73,7 +78,8 @@ export class MovedComments {
     const target = this.#target;
     if (!hasComments(engine)) return;
     const sourceIds = [...((await new Ids(engine).identify(from))?.ids ?? [])];
-    const comments = (await readThreads(engine, sourceIds)).comments.map(({ record, id }) => ({ record, id }));
+    const contents = (await readThreads(engine, sourceIds)).comments;
+    const comments = contents.map(({ record, id }) => ({ record, id }));
     if (comments.length === 0) return;
     const ids = new Ids(target.engine);
     const targetId = await ids.findOrIssueId(to);
@@ -82,13 +88,16 @@ export class MovedComments {
     await setUp(target.engine, COMMENTS_BUCKET);
     for (const id of await withParts(engine, sourceIds, comments))
       await merge(target, { record: targetId, id }, await readCommentCopies(engine, sourceIds, id));
-    this.#threads.set(keyId(from), { ...from, sourceIds, targetId, comments });
-    this.#needsSave = true;
+    this.#threads.set(keyId(from), { ...from, sourceIds, targetId, comments, texts: contents.flatMap(hashesOf) });
+    this.#changes += 1;
   }
 
-  async save(): Promise<void> {
-    if (this.#needsSave) await this.#file.write({ threads: [...this.#threads.values()] });
-    this.#needsSave = false;
+  save(): Promise<void> {
+    return this.#saves.run(async () => {
+      const changes = this.#changes;
+      if (changes > this.#savedChanges) await this.#file.write({ threads: [...this.#threads.values()] });
+      this.#savedChanges = changes;
+    });
   }
 
   async erase(name: KeyName): Promise<void> {
@@ -97,36 +106,55 @@ export class MovedComments {
     for (const id of await withParts(this.#source.engine, thread.sourceIds, thread.comments)) {
       const copies = await readCommentCopies(this.#source.engine, thread.sourceIds, id);
       // The comment may have been edited since it was copied.
+      const edited = decodeComment(valuesOf(copies));
+      if (edited !== undefined && !wasMoved(thread, edited)) {
+        thread.texts?.push(...hashesOf(edited));
+        this.#changes += 1;
+        await this.save();
+      }
       await merge(this.#target, { record: thread.targetId, id }, copies);
       await remove(this.#source, copies);
     }
   }
 
-  /** Returns the comments that `erase` has deleted. Those that were added in the target stay private. */
+  /** Returns the comments that `erase` has deleted. Those that were added or edited in the target stay private. */
   async restore(): Promise<void> {
     const [source, target] = [this.#source.engine, this.#target.engine];
-    for (const { sourceIds, targetId, comments } of this.#threads.values())
+    for (const thread of this.#threads.values()) {
+      const { sourceIds, targetId, comments } = thread;
       for (const id of await withParts(target, [targetId], comments)) {
+        const copies = await readCommentCopies(target, [targetId], id);
+        const comment = decodeComment(valuesOf(copies));
+        if (comment !== undefined && !wasMoved(thread, comment)) continue;
         const here = await readCommentCopies(source, sourceIds, id);
-        const name = comments.find((comment) => comment.id === id) ?? here[0]?.name ?? comments[0];
+        const name = comments.find((one) => one.id === id) ?? here[0]?.name ?? comments[0];
         if (name && here.every(({ read }) => read.siblings.every((sibling) => writeKind(sibling) === 'depart')))
-          await merge(this.#source, { record: name.record, id }, await readCommentCopies(target, [targetId], id));
+          await merge(this.#source, { record: name.record, id }, copies);
       }
+    }
   }
 
   /**
-   * Lists the records that the import has created and that have gained comments in the target. An undo keeps them, as it
-   * keeps edited records.
+   * Lists the records that the import has created and that have new or edited comments in the target. An undo keeps
+   * them, as it keeps edited records.
    */
   async commentedInTarget(imported: JobFolder): Promise<readonly KeyName[]> {
     const { engine } = this.#target;
     if (!hasComments(engine)) return [];
-    const moved = new Set([...this.#threads.values()].flatMap(({ comments }) => comments.map(({ id }) => id)));
+    const threads = new Map(
+      [...this.#threads.values()].flatMap((one) => one.comments.map(({ id }) => [id, one] as const)),
+    );
+    const isAsMoved = (comment: CommentName & CommentContent): boolean => {
+      const thread = threads.get(comment.id);
+      return thread !== undefined && wasMoved(thread, comment);
+    };
     const created: KeyName[] = [];
     for await (const entry of new UndoJournal(imported).entries())
       if (entry.kind === 'write' && entry.before.length === 0) created.push({ bucket: entry.bucket, key: entry.key });
-    const isCommented = await mapLimit(created, UNSIZED_KEYS, async (name) =>
-      (await readThread(engine, name)).comments.some(({ id }) => !moved.has(id)),
+    const isCommented = await mapLimit(
+      created,
+      UNSIZED_KEYS,
+      async (name) => !(await readThread(engine, name)).comments.every(isAsMoved),
     );
     return created.filter((_, at) => isCommented[at] === true);
   }
@@ -139,6 +167,15 @@ export class MovedComments {
         for (const id of await withParts(engine, [targetId], comments))
           await remove(this.#target, await readCommentCopies(engine, [targetId], id));
   }
+}
+
+function hashesOf(comment: CommentContent): readonly string[] {
+  return commentTextsOf(comment).map((text) => hashOfParts(text));
+}
+
+/** Whether the source has had each of the comment's texts. */
+function wasMoved({ texts }: Thread, comment: CommentContent): boolean {
+  return texts === undefined || hashesOf(comment).every((hash) => texts.includes(hash));
 }
 
 /** The ids of the comments, preceded by those of their states and links. */

@@ -4,6 +4,7 @@ import type { ExpiryPorts } from '../../data/expiry/scan.ts';
 import type { Files } from '../../data/files/files.ts';
 import type { KnownMoves } from '../../data/folder-moves/folder-moves.ts';
 import type { Imports } from '../imports/imports.ts';
+import type { Emptyings } from '../../data/trash/emptyings.ts';
 import type { Links } from '../../data/links/links.ts';
 
 export interface CopyTeam {
@@ -12,11 +13,18 @@ export interface CopyTeam {
   readonly isReader: boolean;
   readonly isEncrypted: boolean;
   readonly engine: Engine;
-  readonly files: Pick<Files, 'read' | 'keep'>;
+  readonly files: Pick<Files, 'read' | 'keep' | 'uploads' | 'parts'>;
+  readonly emptyings: Pick<Emptyings, 'start'>;
   readonly links: Pick<Links, 'links' | 'linkedAmong'>;
   readonly folderMoves: KnownMoves;
   readonly imports: Imports;
   readonly expiry: ExpiryPorts;
+}
+
+/** The target may be locked or gone, so a step opens it only if it needs it. */
+export interface MoveTeams {
+  readonly source: CopyTeam;
+  readonly openTarget: () => Promise<CopyTeam>;
 }
 
 export interface CopyPorts {

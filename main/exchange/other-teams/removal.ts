@@ -4,8 +4,14 @@
  */
 import { buffer } from 'node:stream/consumers';
 import { VALUE_BYTES_MAX } from '../../../p2p/bounds.ts';
-import { EMPTY_CONTEXT, IDS_BUCKET, type CausalContext, type ReadOutcome } from '../../../p2p/index.ts';
-import { createWriteId, writeKind } from '../../../p2p/write-id.ts';
+import {
+  EMPTY_CONTEXT,
+  IDS_BUCKET,
+  type CausalContext,
+  type ReadOutcome,
+  type ReadSibling,
+} from '../../../p2p/index.ts';
+import { createWriteId } from '../../../p2p/write-id.ts';
 import { ApiError, errorWithPhrase } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { fetchMissed, setUpUsed } from '../../base/engine/fetch-missed.ts';
@@ -18,21 +24,20 @@ import { isWrittenByImport } from '../imports/run.ts';
 import { matchesStoredContent } from '../imports/same-content.ts';
 import { streamed } from '../imports/sources/entry.ts';
 import type { KeyFailure } from '../../base/runtime/job-progress.ts';
-import { undeleteVersions } from '../../data/bulk/undeletion.ts';
 import { isWhole } from '../../data/links/links.ts';
 import { Ids } from '../../data/ids/ids.ts';
-import { locate, resolveRecordOrigin } from '../../data/moves/identity.ts';
-import { contextOf, covering, hashOfParts, isLive } from '../../base/formats/versions.ts';
+import { resolveRecordOrigin } from '../../data/moves/identity.ts';
+import { contextOf, hashOfParts, isLive } from '../../base/formats/versions.ts';
 import type { JobFolder } from '../../base/runtime/job.ts';
-import { isFollowedIn, type MovePorts, movePortsOf } from '../../data/moves/ports.ts';
+import { isFollowedIn, movePortsOf, stillArriving } from '../../data/moves/ports.ts';
 import { marksToDepart } from '../../data/moves/write-marks.ts';
 import { withCounts } from '../../data/moves/reads.ts';
-import { revive } from '../../data/moves/deleted/revive.ts';
 import { isDeparture } from '../../data/moves/moving/writes.ts';
-import { DELETION, dotsOf, entryOf, UndoJournal, type WriteEntry } from '../../data/undo/journal.ts';
-import { isSameKey, keyId } from '../../shared/same-key.ts';
+import { DELETION, dotsOf, entryOf, hashOfVersion, UndoJournal, type WriteEntry } from '../../data/undo/journal.ts';
+import { keyId } from '../../shared/same-key.ts';
 import { t } from '../../shared/messages/teams.ts';
 import { MovedComments } from './moved-comments.ts';
+import { logMoved, type MovedRecord } from './moved-records.ts';
 import type { CopyTeam } from './ports.ts';
 import type { CopiedKey } from './selection.ts';
 
@@ -51,18 +56,18 @@ export interface RemovalInit {
   readonly isNamed: (name: KeyName) => boolean;
   /** The job's journal lists each key before it is deleted. */
   readonly job: JobFolder;
+  /** Also logs each key for `eraseMoved`. */
+  readonly erases: boolean;
   readonly signal: AbortSignal;
   readonly onResults: (results: readonly Removal[]) => void;
-}
-
-interface Removed extends KeyName {
-  readonly dots: readonly string[];
 }
 
 interface Deletion extends KeyName {
   readonly entry: WriteEntry;
   readonly context: string;
+  readonly writeId: string;
   readonly past: CausalContext;
+  readonly moved: MovedRecord | undefined;
 }
 
 export async function removeCopied(init: RemovalInit, keys: readonly CopiedKey[]): Promise<void> {
@@ -82,36 +87,38 @@ export async function removeCopied(init: RemovalInit, keys: readonly CopiedKey[]
     const read = await here.read(name);
     if (read.siblings.length === 0 && isOneOffline(source.engine))
       throw new ApiError('QUORUM_UNREACHABLE', t.phrase('offline'));
-    if (!read.siblings.some(isLive)) {
+    const version = read.siblings.find(isLive);
+    if (version === undefined) {
       if (read.siblings.some(isDeparture)) return { key: name.key, error: changed() };
       await comments.erase(name);
       return 'removed';
     }
     const counted = await withCounts(here.engine, name, read);
     const copy = init.targetOf(name);
-    if (!(await isHeld(source, counted, await withCounts(target.engine, copy, await there.read(copy)))))
-      return init.hasFailed(name) ? 'uncopied' : { key: name.key, error: changed() };
+    const held = await findHeld(source, counted, await withCounts(target.engine, copy, await there.read(copy)));
+    if (held === undefined) return init.hasFailed(name) ? 'uncopied' : { key: name.key, error: changed() };
     if (role !== 'note' && (await isNeeded(init, name))) return 'shared';
     // The id lets links find the record again if it returns under another key.
     const id = linked.has(keyId(name)) ? await sourceIds.findOrIssueId(name) : null;
     if (id !== null) await targetIds.adopt(id, copy, isWrittenByImport);
+    const writeId = createWriteId('depart', hashOfParts(read.context));
+    const origin = init.erases ? await resolveRecordOrigin(ports, name, version) : undefined;
+    if (init.erases && origin === undefined) throw stillArriving();
     await comments.copy(name, copy);
     return {
       ...name,
       entry: { ...entryOf(name, counted.siblings, DELETION), dots: dotsOf(read.siblings.filter(isLive)) },
       context: read.context,
+      writeId,
       past: isFollowedIn(ports, name.bucket) ? await marksToDepart(ports, name, contextOf(read)) : EMPTY_CONTEXT,
+      moved:
+        origin === undefined
+          ? undefined
+          : { ...name, dot: version.dot, writeId, origin, copy: { ...copy, hash: hashOfVersion(held) } },
     };
   };
-  const remove = async ({ bucket, key, context, past }: Deletion): Promise<Removal> => {
-    await here.write({
-      bucket,
-      key,
-      context,
-      past,
-      writeId: createWriteId('depart', hashOfParts(context)),
-      ...DELETION,
-    });
+  const remove = async ({ bucket, key, context, writeId, past }: Deletion): Promise<Removal> => {
+    await here.write({ bucket, key, context, past, writeId, ...DELETION });
     await comments.erase({ bucket, key });
     return 'removed';
   };
@@ -126,6 +133,10 @@ export async function removeCopied(init: RemovalInit, keys: readonly CopiedKey[]
       const prepared = await Promise.all(group.map((one) => prepare(one).catch(failureOf(one))));
       const entries = prepared.filter(isDeletion).map(({ entry }) => entry);
       if (entries.length > 0) await journal.append(entries);
+      await logMoved(
+        job,
+        prepared.filter(isDeletion).flatMap(({ moved }) => moved ?? []),
+      );
       await comments.save();
       onResults(
         await Promise.all(prepared.map(async (one) => (isDeletion(one) ? remove(one).catch(failureOf(one)) : one))),
@@ -133,95 +144,14 @@ export async function removeCopied(init: RemovalInit, keys: readonly CopiedKey[]
     }
 }
 
-/**
- * Undeletes the keys in the journal.
- * @returns For each key that had a value already or whose record is elsewhere now, the key that may have its content.
- * @throws ApiError if a key cannot be restored.
- */
-export async function restoreRemoved(
-  { engine, files }: CopyTeam,
-  job: JobFolder,
-  signal: AbortSignal,
-): Promise<ReadonlyMap<string, KeyName>> {
-  // The journal may have a file whose parts were collected since.
-  const ports = movePortsOf(openKeys(engine, { batched: true, files }));
-  const journal = new UndoJournal(job);
-  const ids = new Ids(engine);
-  const places = new Map<string, KeyName>();
-  const restore = async ({ dots, ...name }: Removed): Promise<void> => {
-    try {
-      const place = await restoreKey(ports, journal, name, dots);
-      if (place !== undefined) places.set(keyId(name), place);
-      // The record's ids may have gone to a copy whose return from the other team was undone.
-      else for (const id of await ids.listedAt(name)) await ids.adopt(id, name, isWrittenByImport);
-    } catch (error) {
-      const { code, message, phrase } = errorWithPhrase(error);
-      throw new ApiError(code, t.phrase('notRestored', { key: name.key, reason: phrase ?? message }));
-    }
-  };
-  for (const group of groupsOf(await removedKeys(job), () => UNSIZED_BYTES)) {
-    signal.throwIfAborted();
-    const failed = (await Promise.allSettled(group.map(restore))).find((one) => one.status === 'rejected');
-    if (failed !== undefined) throw failed.reason;
-  }
-  return places;
-}
-
-/** Returns `undefined` if it has undeleted the record at `name`. */
-async function restoreKey(
-  ports: MovePorts,
-  journal: UndoJournal,
-  name: KeyName,
-  dots: readonly string[],
-): Promise<KeyName | undefined> {
-  const { siblings, versions } = await ports.keys.history(name);
-  const version = versions.find(({ dot }) => dots.includes(dot)) ?? siblings.find((one) => writeKind(one) === 'depart');
-  const found = version && (await locate(ports, { ...name, context: covering([version]), dot: version.dot }));
-  if (found?.state === 'live') return found.name;
-  const origin = version && (await resolveRecordOrigin(ports, name, version));
-  if (found?.state === 'departed' && origin !== undefined) {
-    const revived = await revive(ports, found.name, origin, { contents: await journal.replaced(name) });
-    return isSameKey(revived, name) ? undefined : revived;
-  }
-  if (siblings.some(isLive)) return name;
-  await undeleteVersions({ ports, journal, isResumed: false }, name, dots);
-  return undefined;
-}
-
-/**
- * Returns the target's names of the copied keys that the source lacks, for example after a later move. An undo must not
- * delete them in the target too.
- * @param places The result of `restoreRemoved`.
- */
-export async function onlyInTarget(
-  { source, target, targetOf, signal }: Pick<RemovalInit, 'source' | 'target' | 'targetOf' | 'signal'>,
-  keys: readonly KeyName[],
-  places: ReadonlyMap<string, KeyName>,
-): Promise<readonly KeyName[]> {
-  const here = openKeys(source.engine, { batched: true });
-  const there = openKeys(target.engine, { batched: true });
-  const ifLacking = async ({ bucket, key }: KeyName): Promise<KeyName | []> => {
-    const place = places.get(keyId({ bucket, key }));
-    const name = place ?? { bucket, key };
-    const copy = targetOf({ bucket, key });
-    const read = await here.read(name);
-    const isHere = place
-      ? await isHeld(source, await withCounts(source.engine, name, read), await there.read(copy))
-      : read.siblings.some(isLive);
-    return isHere ? [] : copy;
-  };
-  const lacking: KeyName[] = [];
-  for (const group of groupsOf(keys, () => UNSIZED_BYTES)) {
-    signal.throwIfAborted();
-    lacking.push(...(await Promise.all(group.map(ifLacking))).flat());
-  }
-  return lacking;
-}
-
-/** Whether the target has the source's only version. */
-async function isHeld({ files }: CopyTeam, source: ReadOutcome, target: ReadOutcome): Promise<boolean> {
+/** Finds the target's version that has the content of the source's only version. */
+export async function findHeld(
+  { files }: CopyTeam,
+  source: ReadOutcome,
+  target: ReadOutcome,
+): Promise<ReadSibling | undefined> {
   const [version, other] = source.siblings.filter(isLive);
-  if (version?.value === undefined || other !== undefined) return false;
+  if (version?.value === undefined || other !== undefined) return undefined;
   const file = decodeManifest(version.value, version.contentType);
   const { contentType, size } = file ?? { contentType: version.contentType, size: version.value.length };
   const chunks = (): AsyncIterable<Uint8Array> => (file === undefined ? streamed([]) : files.read(file));
@@ -230,8 +160,8 @@ async function isHeld({ files }: CopyTeam, source: ReadOutcome, target: ReadOutc
   const bytes = file === undefined ? Buffer.from(version.value) : isSmall ? await buffer(chunks()) : undefined;
   for (const { value, ...stored } of target.siblings)
     if (value !== undefined && (await matchesStoredContent({ contentType, size, bytes, chunks }, { ...stored, value })))
-      return true;
-  return false;
+      return { ...stored, value };
+  return undefined;
 }
 
 /** Whether a file must stay for a key that may link to it. A file that the user named stays only for a selected key. */
@@ -239,14 +169,6 @@ async function isNeeded({ source, isSelected, isNamed }: RemovalInit, name: KeyN
   const { backlinks, ...answer } = await source.links.links(name, { mode: 'proof' });
   if (isNamed(name)) return backlinks.some(isSelected);
   return backlinks.length > 0 || !isWhole(answer);
-}
-
-async function removedKeys(job: JobFolder): Promise<readonly Removed[]> {
-  const removed = new Map<string, Removed>();
-  for await (const entry of new UndoJournal(job).entries())
-    if (entry.kind === 'write')
-      removed.set(keyId(entry), { bucket: entry.bucket, key: entry.key, dots: entry.dots.split(',') });
-  return [...removed.values()];
 }
 
 function isDeletion(prepared: Deletion | Removal): prepared is Deletion {

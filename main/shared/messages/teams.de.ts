@@ -30,6 +30,16 @@ export default {
     offline: 'Die Geräte, die dieses Element speichern, sind offline.',
     changed: 'Dieses Element wurde nach dem Kopieren geändert und bleibt deshalb auch in diesem Team.',
     notRemoved: 'Dieses Element wurde kopiert, ließ sich aber nicht aus diesem Team entfernen. { $reason }',
+    eraseRequired:
+      'Zum Verschieben in ein anderes Team ist die Option erase nötig. Mit "erase": true werden die Einträge in diesem Team endgültig gelöscht, und ihr Verlauf fehlt dann in beiden Teams. Mit "erase": false bleiben sie im Papierkorb dieses Teams lesbar.',
+    notErased:
+      'Dieses Element wurde verschoben, aber das Original ließ sich nicht endgültig löschen. Es ist noch im Papierkorb oder Versionsverlauf dieses Teams. { $reason }',
+    missingInTarget: 'Das andere Team hat die verschobene Version nicht mehr.',
+    editedMeanwhile: 'Es wurde während des Verschiebens geändert.',
+    contentGone:
+      'Das Verschieben ließ sich nicht rückgängig machen, weil „{ $team }“ die verschobene Version von „{ $key }“ nicht mehr hat. Es wurde nichts geändert.',
+    contentOffline:
+      'Das Verschieben ließ sich nicht rückgängig machen, weil kein Gerät von „{ $team }“ mit der verschobenen Version von „{ $key }“ online ist. Es wurde nichts geändert.',
     notRestored: '„{ $key }“ ließ sich nicht wiederherstellen, deshalb behält das andere Team alles. { $reason }',
   },
 } satisfies Translation<typeof t>;

@@ -26,5 +26,15 @@ export const t = translator('teams', {
   offline: 'The devices that store this item are offline.',
   changed: 'This item changed after it was copied, so it was also kept in this team.',
   notRemoved: 'This item was copied but couldn’t be removed from this team. { $reason }',
+  eraseRequired:
+    'A move to another team needs the option erase. With "erase": true, the records are erased in this team, and their history is gone from both teams. With "erase": false, they stay readable in this team’s Trash.',
+  notErased:
+    'This item was moved, but the original couldn’t be deleted permanently. It’s still in this team’s Trash or version history. { $reason }',
+  missingInTarget: 'The other team no longer has the version that was moved.',
+  editedMeanwhile: 'It was changed during the move.',
+  contentGone:
+    'Couldn’t undo the move because “{ $team }” no longer has “{ $key }” as it was moved. Nothing was changed.',
+  contentOffline:
+    'Couldn’t undo the move because no online device of “{ $team }” has “{ $key }” as it was moved. Nothing was changed.',
   notRestored: 'Couldn’t restore “{ $key }”, so nothing was removed from the other team. { $reason }',
 });

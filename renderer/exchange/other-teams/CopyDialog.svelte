@@ -37,6 +37,9 @@
   let team = $state(moveTo ?? targets[0]?.id ?? '');
   let toTitle = $state(folderTitle(first.bucket));
   let move = $state(moveTo !== undefined);
+  /** Has no default, because one answer leaves the items readable here, and the other loses their history. */
+  let erase = $state<boolean>();
+  let isEraseMissing = $state(false);
   let copy = $state.raw<TeamCopy | null>(null);
   let rule = $state.raw<Expiry>();
   let isTargetPlain = $state(false);
@@ -77,11 +80,21 @@
 
   function preview(event: SubmitEvent): void {
     event.preventDefault();
-    if (bucketError !== null || isBusy) return;
+    isEraseMissing = move && erase === undefined;
+    if (bucketError !== null || isEraseMissing || isBusy) return;
     const keysOf = (areFolders: boolean): string[] =>
       items.filter(({ isFolder }) => isFolder === areFolders).map(({ key }) => key);
     const selected = { bucket: first.bucket, keys: keysOf(false), folders: keysOf(true) };
-    void run(() => client.startTeamCopy({ team, ...selected, toTitle, move, dryRun: true }));
+    void run(() =>
+      client.startTeamCopy({
+        team,
+        ...selected,
+        toTitle,
+        move,
+        ...(move && erase !== undefined && { erase }),
+        dryRun: true,
+      }),
+    );
   }
 
   function back(): void {
@@ -119,6 +132,27 @@
           />
         {/each}
       </fieldset>
+      {#if move}
+        <fieldset class="stack">
+          <legend class="form-label">{t('eraseQuestion', { team: app.teamTitle })}</legend>
+          {#each ['erase', 'keep'] as const as choice (choice)}
+            <ChoiceCard
+              name="erase"
+              value={choice}
+              checked={erase === (choice === 'erase')}
+              words={t(choice)}
+              detail={t(`${choice}Detail`)}
+              testid="team-copy-{choice}"
+              onChoose={() => (erase = choice === 'erase')}
+            />
+          {/each}
+          <ErrorText
+            error={isEraseMissing && erase === undefined ? t('eraseMissing') : null}
+            small
+            testid="team-copy-unanswered"
+          />
+        </fieldset>
+      {/if}
     </form>
   {:else}
     <CopyReport {copy} />
@@ -166,5 +200,9 @@
 <style>
   fieldset {
     gap: var(--space-2);
+  }
+  .form-label {
+    margin-bottom: var(--space-2);
+    overflow-wrap: anywhere;
   }
 </style>

@@ -17,6 +17,14 @@
   let { copy }: { copy: TeamCopy } = $props();
   const app = getApp();
   const team = $derived(targetTitle(copy, app.otherTeams));
+  const history = $derived.by(() => {
+    const { state, move, erase, removed, erased = 0 } = copy;
+    if (!move) return undefined;
+    if (state === 'preview') return erase === true ? 'willErase' : 'historyStays';
+    if (removed === 0) return undefined;
+    if (erased === 0) return 'historyStays';
+    return erased < removed ? 'partlyErased' : 'erased';
+  });
 </script>
 
 <div class="report stack-s" data-testid="team-copy-report" data-state={copy.state}>
@@ -51,9 +59,7 @@
       </ul>
     {/if}
     {#if copy.maybeStale === true}<p class="small-print">{t('maybeStale')}</p>{/if}
-    {#if copy.move && (copy.state === 'preview' || copy.removed > 0)}
-      <p class="small-print">{t('historyStays', { team: app.teamTitle })}</p>
-    {/if}
+    {#if history !== undefined}<p class="small-print">{t(history, { team: app.teamTitle })}</p>{/if}
   {/if}
 </div>
 

@@ -67,6 +67,18 @@ export default {
     copyDetail: 'Jedes Team hat eine eigene Kopie. Kommentare und spätere Änderungen werden nicht geteilt.',
     move: 'Verschieben',
     moveDetail: 'Das Original wird gelöscht, sobald das andere Team eine Kopie hat. Kommentare werden mit verschoben.',
+    eraseQuestion: 'Was soll mit dem Original in „{ $team }“ geschehen?',
+    erase: 'Endgültig löschen',
+    eraseDetail:
+      'Dort kann es niemand mehr lesen. Sein Versionsverlauf fehlt dann in beiden Teams. Sicherungen bleiben unverändert.',
+    keep: 'Im Papierkorb behalten',
+    keepDetail: 'Dort können alle das Original und seinen Versionsverlauf lesen, bis der Papierkorb geleert wird.',
+    eraseMissing: 'Wählen Sie, was mit dem Original geschehen soll.',
+    willErase:
+      'Die Originale werden in „{ $team }“ endgültig gelöscht. Ihr Versionsverlauf fehlt dann in beiden Teams.',
+    erased: 'Die Originale und ihr Versionsverlauf wurden in „{ $team }“ endgültig gelöscht.',
+    partlyErased:
+      'Einige Originale wurden nicht endgültig gelöscht. In „{ $team }“ sind sie noch im Papierkorb sichtbar.',
     historyStays:
       'Der Versionsverlauf wird nicht verschoben. In „{ $team }“ bleibt der Inhalt im Papierkorb und im Versionsverlauf sichtbar, bis der Papierkorb geleert wird.',
     next: 'Weiter',

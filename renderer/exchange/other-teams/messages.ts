@@ -65,6 +65,17 @@ export const t = translator('switcher', {
   copyDetail: 'Each team has its own copy. Comments and later changes aren’t shared.',
   move: 'Move',
   moveDetail: 'The original is deleted once the other team has a copy. Comments are moved too.',
+  eraseQuestion: 'What should happen to the original in “{ $team }”?',
+  erase: 'Delete permanently',
+  eraseDetail:
+    'No one can read it there any more. Its version history is then gone from both teams. Backups aren’t changed.',
+  keep: 'Keep in the Trash',
+  keepDetail: 'Everyone there can still read it and its version history until the Trash is emptied.',
+  eraseMissing: 'Choose what should happen to the original.',
+  willErase:
+    'The originals will be deleted permanently from “{ $team }”. Their version history will be gone from both teams.',
+  erased: 'The originals and their version history were deleted permanently from “{ $team }”.',
+  partlyErased: 'Some originals weren’t deleted permanently. People in “{ $team }” can still see them in the Trash.',
   historyStays:
     'Version history isn’t moved. People in “{ $team }” can still see the content in the Trash and in version history until the Trash is emptied.',
   next: 'Next',

@@ -282,7 +282,14 @@ export const FEATURES: Readonly<Record<string, (use: Use) => Promise<void>>> = {
   async teams(use) {
     const { bucket, key } = await note(use);
     const { id: team } = await use.call('addTeam', { name: 'Only me' });
-    const { id } = await use.call('startTeamCopy', { team, bucket, keys: [key], move: true, dryRun: true });
+    const { id } = await use.call('startTeamCopy', {
+      team,
+      bucket,
+      keys: [key],
+      move: true,
+      erase: true,
+      dryRun: true,
+    });
     await reaches(use, { id }, 'preview', 'team-copies');
     await reaches(use, await use.call('runTeamCopy', { id }), 'done', 'team-copies');
     use.inspect();

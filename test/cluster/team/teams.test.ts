@@ -47,9 +47,14 @@ test('the command line joins a further team, moves a note there and chooses it',
   await soon(async () => assert.match(ringleaf('--team', 'Owners', 'status').stdout, /^membership +up$/m));
   const preview = ringleaf('move-to', 'Owners', 'notes', 'Pay.md', '--dry-run');
   assert.match(preview.stdout, /^would copy 1,/, preview.stdout + preview.stderr);
-  const moved = ringleaf('move-to', 'Owners', 'notes', 'Pay.md');
-  assert.match(moved.stdout, /^done: copied 1, there already 0, deleted here 1,/);
-  assert.match(moved.stderr, /history stays in this team/);
+  const undecided = ringleaf('move-to', 'Owners', 'notes', 'Pay.md');
+  assert.equal(undecided.status, 1);
+  assert.match(undecided.stderr, /--erase true.*gone from both teams.*--erase false/);
+  const body = JSON.stringify({ team: 'Owners', bucket: 'notes', keys: ['Pay.md'], move: true });
+  assert.equal((await anna.ask('POST', '/v1/team-copies', { body })).status, 400);
+  const moved = ringleaf('move-to', 'Owners', 'notes', 'Pay.md', '--erase', 'true');
+  assert.match(moved.stdout, /^done: copied 1, there already 0, deleted here 1, erased here 1,/);
+  assert.deepEqual([moved.stderr, (await anna.ask('GET', '/v1/trash')).json().items], ['', 0]);
   await soon(async () => assert.equal((await ben.ask('GET', '/v1/buckets/notes/keys/Pay.md')).text, 'Raises'));
   assert.equal((await anna.ask('GET', '/v1/buckets/notes/keys/Pay.md')).status, 404);
   const unknown = ringleaf('--team', 'Nobody', 'status');

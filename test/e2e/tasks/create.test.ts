@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import type { Page } from 'playwright-core';
 import { storedTitle } from '../../../main/shared/meaning/rows.ts';
 import { TIMEOUT } from '../../patience.ts';
-import { assertUsable, close, goTo, runCommand } from '../harness/browser.ts';
+import { assertAccessible, assertUsable, close, goTo, runCommand } from '../harness/browser.ts';
 import { LinkGate } from '../harness/link-gate.ts';
 import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
@@ -275,8 +275,17 @@ test('another team is a destination of Move', TIMEOUT, async () => {
   await folder.click({ button: 'right' });
   await click(page, 'menu-rename');
   await page.getByTestId('rename-bucket').selectOption({ label: 'Club' });
-  await click(page, 'confirm-rename', 'team-copy-next', 'team-copy-run');
+  await click(page, 'confirm-rename', 'team-copy-next');
+  await page.getByTestId('team-copy-unanswered').waitFor();
+  await screenshot(page, 'move-to-team');
+  await assertAccessible(page, 'the question about the original');
+  await page.getByRole('radio', { name: /^Delete permanently.*gone from both teams/ }).check();
+  await click(page, 'team-copy-next', 'team-copy-run');
   await folder.waitFor({ state: 'detached' });
+  await page.getByTestId('team-copy-report').filter({ hasText: 'were deleted permanently' }).waitFor();
+  await screenshot(page, 'moved-to-team');
+  const { items } = (await stage.member().ask('GET', '/v1/buckets/Notes/trash')).json();
+  assert.doesNotMatch(JSON.stringify(items), /Q2/);
   await close(opened);
 });
 

@@ -42,6 +42,7 @@ test('the window offers to encrypt a new team, and warns of a copy into it and o
   await page.getByTestId('move-key').click();
   await page.getByTestId('rename-bucket').selectOption({ label: 'Only me' });
   await page.getByTestId('confirm-rename').click();
+  await page.getByTestId('team-copy-keep').click();
   await page.getByTestId('team-copy-next').click();
   assert.match(await page.getByTestId('team-copy-plain').innerText(), /“Only me” isn’t encrypted/);
   await close(window);

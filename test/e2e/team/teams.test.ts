@@ -68,12 +68,15 @@ test('a browser adds “Only me”, moves a note there, and keeps each team’s 
   await page.getByTestId('rename-bucket').selectOption({ label: 'Only me' });
   await page.getByTestId('confirm-rename').click();
   await page.getByRole('radio', { name: /The original is deleted once/, checked: true }).waitFor();
+  await page.getByTestId('team-copy-next').click();
+  await page.getByTestId('team-copy-unanswered').waitFor();
+  await page.getByRole('radio', { name: /^Delete permanently.*gone from both teams/ }).check();
   await screenshotThemes(page, 'teams-copy');
   await assertUsable(page, 'the choice of a team');
   await page.getByTestId('team-copy-next').click();
   await page
     .getByTestId('team-copy-report')
-    .filter({ hasText: /1 note\s*1 file.*history isn’t moved/s })
+    .filter({ hasText: /1 note\s*1 file.*gone from both teams/s })
     .waitFor();
   await screenshotThemes(page, 'teams-preview');
   await assertAccessible(page, 'the preview');
@@ -82,6 +85,8 @@ test('a browser adds “Only me”, moves a note there, and keeps each team’s 
   await screenshot(page, 'teams-moved');
   await page.getByTestId('team-copy-close').click();
   assert.equal((await office.ask('GET', PLAN)).status, 404);
+  assert.equal((await office.ask('GET', '/v1/trash')).json().items, 0);
+  assert.deepEqual((await office.ask('GET', `${PLAN}/history`)).json().versions, []);
 
   await choose(page, 'Only me');
   await goTo(page, '#/keys/notes/Talk.bin');

@@ -122,7 +122,7 @@ walk('a note moves out of the team into private notes', async (page) => {
   await goTo(page, '#/keys/Staff/Raises');
   await click(page, 'editor-menu', 'move-key');
   await page.getByTestId('rename-bucket').selectOption({ label: 'Only me' });
-  await click(page, 'confirm-rename', 'team-copy-next', 'team-copy-run');
+  await click(page, 'confirm-rename', 'team-copy-keep', 'team-copy-next', 'team-copy-run');
   await page.getByTestId('team-copy-report').filter({ hasText: 'Moved 1 item to “Only me”' }).waitFor();
   await click(page, 'team-copy-close');
   await assertKeys('Staff', []);

@@ -36,6 +36,8 @@ export const EXAMPLES: Readonly<Record<string, string>> = {
     '4 ada create shop/N4.md; 5 ben separate; 6 ada create shop/X.json; 7 ben create-at-same shop/X.json; 8 ben comment t7; 9 ben label t7; 10 ada heal; 11 ada keep-both-and-undo t6; 12 ben keep-both t7',
   'a duplicate and its undo leave the original as it is':
     '4 ada create shop/N4.json; 5 ada create shop/N5.md; 6 ada link t5 t4; 7 ben label t4; 8 ben take t4; 9 ben comment t4; 10 ada duplicate-and-undo shop; 11 ben take t4',
+  'a move to another team erases a note with its picture, and an undo returns a row':
+    '4 ada create shop/N4.md; 5 ada attach t4; 6 ben edit t4; 7 ada move t4 shop/A.md; 8 ada move-and-erase t4; 9 ben create shop/N9.json; 10 ben take t9; 11 ben move-and-erase t9 crash=2; 12 ben undo 11',
   'deleted rows return with an undo': '4 ada create shop/N4.json; 5 ada delete-rows shop/; 6 ada undo 5',
   'a stopped job reports what it has changed':
     '4 ada create shop/a/N4.md; 5 ada create shop/a/N5.md; 6 ada link t4 t5; 7 ada stop-move shop/a/ shop/b/ 2; 8 ada stop-deletion shop/ 1',

@@ -465,44 +465,13 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
     weight: 2,
     isJob: true,
     draw: (choose) => [choose.thing()],
-    async run(person, thing) {
-      const item = person.open(thing);
-      const { bucket, key } = nameOf(item.place);
-      const comments = await commentsOn(person, item);
-      const other = await person.world.otherTeam('private');
-      const copy = { team: other.name, bucket, keys: [key], toBucket: `from-${person.now.step}`, move: true };
-      const job = await person.finish(await person.api.startTeamCopy(copy));
-      if (job.failures[0]?.code === 'QUORUM_UNREACHABLE' && (await isPartOffline(person, item))) {
-        await person.review(() => undefined);
-        return;
-      }
-      const view = await person.review(
-        (one, old) =>
-          one === thing ? [undefined] : isAttached(person, one, [item]) ? [old?.content, undefined] : undefined,
-        { end: 'depart' },
-      );
-      const copies = (await viewOf(apiOf(other))).filter((one) => {
-        // An attachment from another bucket arrives in a bucket of the same name.
-        const source = nameOf((itemOf(person.view, one.thing) ?? item).place).bucket;
-        return nameOf(one.place).bucket === (source === bucket ? copy.toBucket : source);
-      });
-      for (const left of person.view.filter((one) => !itemOf(view, one.thing)))
-        demandSame(
-          'arrived',
-          `the copy of ${left.thing}`,
-          [JSON.stringify(itemOf(copies, left.thing)?.content)],
-          [JSON.stringify(left.content)],
-        );
-      const arrived = itemOf(copies, thing)!;
-      demandSame('arrived', 'the other team', [arrived.place], [`${copy.toBucket}/${key}`]);
-      const threads = await threadsOf(apiOf(other), [arrived]);
-      demandSame(
-        'arrived',
-        `the copy of ${thing}`,
-        threads.map(({ texts }) => texts),
-        comments,
-      );
-    },
+    run: (person, thing) => moveToTeam(person, thing, false),
+  },
+  'move-and-erase': {
+    weight: 1,
+    isJob: true,
+    draw: (choose) => [choose.thing()],
+    run: (person, thing) => moveToTeam(person, thing, true),
   },
   undo: {
     weight: 4,
@@ -721,4 +690,52 @@ async function saveFile({ world, now }: Person, path: string): Promise<string> {
   writeFileSync(path, text);
   await world.team.pass(SAVE_MS);
   return text;
+}
+
+async function moveToTeam(person: Person, thing: string, erase: boolean): Promise<void> {
+  const item = person.open(thing);
+  const { bucket, key } = nameOf(item.place);
+  const comments = await commentsOn(person, item);
+  const other = await person.world.otherTeam('private');
+  const copy = { team: other.name, bucket, keys: [key], toBucket: `from-${person.now.step}`, move: true, erase };
+  const job = await person.finish(await person.api.startTeamCopy(copy));
+  if (job.failures[0]?.code === 'QUORUM_UNREACHABLE' && (await isPartOffline(person, item))) {
+    await person.review(() => undefined);
+    return;
+  }
+  const view = await person.review(
+    (one, old) =>
+      one === thing ? [undefined] : isAttached(person, one, [item]) ? [old?.content, undefined] : undefined,
+    { end: 'depart' },
+  );
+  const copies = (await viewOf(apiOf(other))).filter((one) => {
+    // An attachment from another bucket arrives in a bucket of the same name.
+    const source = nameOf((itemOf(person.view, one.thing) ?? item).place).bucket;
+    return nameOf(one.place).bucket === (source === bucket ? copy.toBucket : source);
+  });
+  for (const left of person.view.filter((one) => !itemOf(view, one.thing)))
+    demandSame(
+      'arrived',
+      `the copy of ${left.thing}`,
+      [JSON.stringify(itemOf(copies, left.thing)?.content)],
+      [JSON.stringify(left.content)],
+    );
+  const arrived = itemOf(copies, thing)!;
+  demandSame('arrived', 'the other team', [arrived.place], [`${copy.toBucket}/${key}`]);
+  const threads = await threadsOf(apiOf(other), [arrived]);
+  demandSame(
+    'arrived',
+    `the copy of ${thing}`,
+    threads.map(({ texts }) => texts),
+    comments,
+  );
+  if (!erase) return;
+  // The job erases after its own deletions.
+  const { step, seen } = person.now;
+  const left = person.view.filter((one) => !itemOf(view, one.thing));
+  const trash = await trashOf(person.api);
+  for (const one of left) {
+    demand(itemOf(trash, one.thing) === undefined, 'emptied', () => `${one.thing} is in the Trash`);
+    person.model.record(one.thing, { kind: 'purge', place: one.place, step, seen: new Set([...seen, step]) });
+  }
 }

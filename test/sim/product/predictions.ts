@@ -86,7 +86,7 @@ export function afterUndelete({ model, now, world }: Person, { thing, content }:
 
 /** An undo reverts each thing that still holds what the job left. */
 export function afterUndo(person: Person, step: number, thing: string, item: Item | undefined): Allowed | undefined {
-  const done = person.model.events(thing).findLast((event) => event.step === step);
+  const done = person.model.events(thing).findLast((event) => event.step === step && event.kind !== 'purge');
   if (done === undefined) return undefined;
   if (isMove(done)) return item === undefined ? afterUndoneMove(person, thing, done) : undefined;
   const later = since(person, thing, done).filter((event) => !isMove(event));

@@ -2,7 +2,7 @@
  * Finds the deleted records of a key, and their versions at every key that they have had.
  * main/data/trash/README.md explains the design.
  */
-import { covers, difference, EMPTY_CONTEXT, intersection, unionOf } from '../../../../p2p/index.ts';
+import { covers, difference, EMPTY_CONTEXT, intersection, unionOf, withoutMarks } from '../../../../p2p/index.ts';
 import type { CausalContext, EarlierVersion, HistoryOutcome, ReadSibling } from '../../../../p2p/index.ts';
 import { isByMember } from '../../../../p2p/write-id.ts';
 import type { KeyName } from '../../../contract/index.ts';
@@ -12,7 +12,7 @@ import { HOPS_MAX, loadLineage, moveContextParts, type KeyHistory } from '../rec
 import { endedStays, locate } from '../lookup/locate.ts';
 import { contextOf, covering, dotOf, dotsOf, isLive, latestVersions } from '../../../base/formats/versions.ts';
 import { arrivalMark, arrivalsIn, deletionsOf, departureMark, departuresIn, hasMark } from '../record/marks.ts';
-import type { Arrival } from '../record/marks.ts';
+import { type Arrival, isBirth } from '../record/marks.ts';
 import type { Move } from '../record/move-log.ts';
 import { isFollowedIn, type MovePorts } from '../ports.ts';
 import { marksToDelete, marksToRevive, originsOf, sharesStay, stayOf, staysOf } from '../record/origin.ts';
@@ -67,12 +67,14 @@ export function mayHaveReplaced(context: CausalContext): boolean {
 /**
  * @param history The history of a key that has only deletions.
  * @param others Replaced records, which the Trash lists separately. Their versions are excluded.
+ * @param sparesEarlier Also excludes the versions without marks that a key had before the record was moved there.
  */
 export async function collectRemains(
   ports: MovePorts,
   name: KeyName,
   history: HistoryOutcome,
   others: readonly Replaced[],
+  { sparesEarlier = false } = {},
 ): Promise<readonly Remains[]> {
   const key = await loadDeletedKey(ports, name, history);
   // Without the whole move log, the record's versions cannot be told from those of another record.
@@ -81,7 +83,18 @@ export async function collectRemains(
     ({ versions }) => !others.some((one) => versions.includes(one.last)),
   );
   const stays = (await allStays(ports, last)) ?? last;
-  return stays.map((stay) => remainsIn(ports, stay, last.includes(stay)));
+  return stays.map((stay) => {
+    const remains = remainsIn(ports, stay, last.includes(stay));
+    return sparesEarlier ? sinceMove(remains, stay) : remains;
+  });
+}
+
+function sinceMove(remains: Remains, { arrival, versions }: Stay): Remains {
+  const first = versions.at(-1);
+  if (arrival === undefined || isBirth(arrival) || first === undefined) return remains;
+  const later = remains.versions.filter((one) => !hasSeen(first.past, one));
+  if (later.length === remains.versions.length) return remains;
+  return { ...remains, context: difference(remains.context, withoutMarks(first.past)), versions: later };
 }
 
 /**

@@ -116,7 +116,7 @@ export const KINDS: readonly KindEntry[] = [
   {
     kind: 'copy',
     start: ({ call, bucket, otherTeam }) =>
-      call('startTeamCopy', { team: otherTeam, bucket, folders: [''], move: true }),
+      call('startTeamCopy', { team: otherTeam, bucket, folders: [''], move: true, erase: false }),
     changes: 2,
   },
   {

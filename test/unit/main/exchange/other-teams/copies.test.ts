@@ -49,7 +49,7 @@ test('a note moves with its pictures, a shared one stays too, and one undo rever
   const plan = { 'Plan.md': '![](own.png) ![[shared.png]] [[Other]]', 'own.png': 'own' };
   const rest = { 'Other.md': '![](shared.png)', 'shared.png': 'shared' };
   const { office, mine, copy, ended } = await twoTeams(t, { ...plan, ...rest });
-  const preview = await copy({ keys: ['Plan.md'], move: true, dryRun: true });
+  const preview = await copy({ keys: ['Plan.md'], move: true, erase: false, dryRun: true });
   assert.deepEqual([preview.state, preview.counts.notes, preview.counts.pictures], ['preview', 1, 2]);
   assert.deepEqual(await contents(mine), {});
 
@@ -80,7 +80,7 @@ test('a folder takes its columns, ids, counts and large files along', async (t) 
   const stored = await source.session().files.uploads.store({ ...film, size: bytes.length }, Readable.from([bytes]));
   await source.engine().execute({ kind: 'put', ...film, ...stored });
 
-  const moved = await copy({ folders: [''], toBucket: 'stock', move: true });
+  const moved = await copy({ folders: [''], toBucket: 'stock', move: true, erase: false });
   assert.deepEqual([moved.state, moved.removed, problems(moved)], ['done', 2, []]);
   assert.deepEqual(await contents(office), {});
   assert.deepEqual(JSON.parse((await contents(mine, 'stock'))['Saw.json'] ?? ''), { stock: 7 });
@@ -99,7 +99,7 @@ test('a move overwrites nothing, and deletes only what the other team has', asyn
   await office('put', { bucket: 'notes', key: 'Two.md', value: 'y', encoding: 'utf8', contentType: TYPES['md'] });
   await write(mine, 'Taken.md', 'theirs');
   await write(mine, 'Same.md', 'same');
-  const preview = await copy({ folders: [''], move: true, dryRun: true });
+  const preview = await copy({ folders: [''], move: true, erase: false, dryRun: true });
   assert.deepEqual(problems(preview), ['Taken.md: KEY_EXISTS', 'Two.md: HAS_SIBLINGS']);
   await write(office, 'Edited.md', 'two');
 
@@ -109,7 +109,7 @@ test('a move overwrites nothing, and deletes only what the other team has', asyn
   assert.deepEqual(await contents(mine), there);
   assert.deepEqual(Object.keys(await contents(office)), ['Edited.md', 'Taken.md', 'Two.md', 'a.png']);
 
-  const again = await copy({ folders: [''], move: true });
+  const again = await copy({ folders: [''], move: true, erase: false });
   assert.deepEqual([again.written, again.removed, await contents(mine)], [0, 0, there]);
 });
 
@@ -121,7 +121,9 @@ test('a move goes on after a restart, and a stopped one can be undone', async (t
   const count = async (call: Call): Promise<number> =>
     (await call('keys', { bucket: 'notes', limit: 1_000 })).keys.length;
   const interrupt = async (how: (id: string) => Promise<unknown>): Promise<TeamCopy> => {
-    const started = await office('runTeamCopy', { id: (await copy({ folders: [''], move: true, dryRun: true })).id });
+    const started = await office('runTeamCopy', {
+      id: (await copy({ folders: [''], move: true, erase: false, dryRun: true })).id,
+    });
     // Polling would miss the middle of the move, so the first deletion interrupts it.
     const source = await device.member('first');
     await new Promise<void>((resolve) => source.onEvent(({ type }) => type === 'delete' && resolve()));
@@ -162,7 +164,7 @@ test('a reader’s move is refused and loses nothing, and a reader can copy out'
   await soon(async () => assert.equal((await owners('status', {})).membership?.status, 'up'));
   const asEditor = await copy({ team, keys: ['Ours.md'], toBucket: 'new' });
   assert.deepEqual([asEditor.state, asEditor.written], ['done', 1]);
-  const preview = await copy({ team, keys: ['Ours.md'], move: true, dryRun: true });
+  const preview = await copy({ team, keys: ['Ours.md'], move: true, erase: false, dryRun: true });
   await boss('setAccess', { memberId: (await owners('status', {})).memberId, access: 'reader', force: true });
   await soon(async () => assert.equal((await owners('teamAccess', {})).own, 'reader'));
 
@@ -170,7 +172,7 @@ test('a reader’s move is refused and loses nothing, and a reader can copy out'
   assert.equal((late.error ?? late.failures[0])?.code, 'FORBIDDEN');
   await assert.rejects(copy({ team, keys: ['Ours.md'] }), /read-only access to “Owners”/);
   const out = { team: 'first', bucket: 'notes', keys: ['Theirs.md'] };
-  await assert.rejects(owners('startTeamCopy', { ...out, move: true }), { code: 'FORBIDDEN' });
+  await assert.rejects(owners('startTeamCopy', { ...out, move: true, erase: false }), { code: 'FORBIDDEN' });
   await owners('startTeamCopy', out);
   await soon(async () => assert.deepEqual(await contents(office), { 'Ours.md': 'ours', 'Theirs.md': 'theirs' }));
   assert.deepEqual(await contents(boss), { 'Theirs.md': 'theirs' });
@@ -180,8 +182,8 @@ test('a reader’s move is refused and loses nothing, and a reader can copy out'
 test('an undo leaves a key in the other team if this team does not get it back', async (t) => {
   const notes = { 'One.md': '![](both.png)', 'Two.md': '![](both.png) two', 'both.png': 'both', 'Todo.md': 'old' };
   const { office, mine, copy, ended } = await twoTeams(t, notes);
-  const first = await copy({ keys: ['One.md', 'Todo.md'], move: true });
-  await copy({ keys: ['Two.md'], move: true });
+  const first = await copy({ keys: ['One.md', 'Todo.md'], move: true, erase: false });
+  await copy({ keys: ['Two.md'], move: true, erase: false });
   await write(office, 'Todo.md', 'new');
 
   const undone = await ended(await office('undoTeamCopy', { id: first.id }));
@@ -194,11 +196,11 @@ test('an undo leaves a key in the other team if this team does not get it back',
 test('a folder’s picture stays for a note outside, and a renamed note is not counted as moved', async (t) => {
   const notes = { 'Trip/a.png': 'a', 'Trip/b.png': 'b', 'Trip/Plan.md': 'plan', 'Other.md': '![](Trip/a.png)' };
   const { office, copy, ended } = await twoTeams(t, notes);
-  const preview = await copy({ folders: ['Trip/'], move: true, dryRun: true });
+  const preview = await copy({ folders: ['Trip/'], move: true, erase: false, dryRun: true });
   await office('move', { from: { bucket: 'notes', key: 'Trip/Plan.md' }, to: { bucket: 'notes', key: 'Route.md' } });
 
   const moved = await ended(await office('runTeamCopy', { id: preview.id }));
   assert.deepEqual(Object.keys(await contents(office)), ['Other.md', 'Route.md', 'Trip/a.png']);
   assert.deepEqual([moved.removed, moved.shared, problems(moved)], [1, 1, ['Trip/Plan.md: CHANGED_MEANWHILE']]);
-  assert.equal((await copy({ keys: ['Trip/a.png'], move: true })).removed, 1);
+  assert.equal((await copy({ keys: ['Trip/a.png'], move: true, erase: false })).removed, 1);
 });

@@ -90,7 +90,7 @@ test('the undo of a move keeps the copy of a file whose parts are gone from the 
   const stored = await files.uploads.store(file, Readable.from([bytes]));
   await moves.keys.write({ ...name, ...stored });
   const manifest = decodeManifest(stored.value, stored.contentType) ?? assert.fail();
-  const { id } = await call('startTeamCopy', { team, bucket: name.bucket, keys: [name.key], move: true });
+  const { id } = await call('startTeamCopy', { team, bucket: name.bucket, keys: [name.key], move: true, erase: false });
   assert.equal((await call('awaitJob', { id })).state, 'done');
   await soon(async () => {
     await collector.free([manifest.id]);
