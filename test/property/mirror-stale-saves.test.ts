@@ -179,5 +179,5 @@ test('a save without a lock loses no edit of a teammate, and a fresh one is seld
   t.diagnostic(`${losses.length} of ${count.stale} stale saves lost an edit`);
   t.diagnostic(`${count.needless} of ${count.fresh} fresh saves were conflicts`);
   assert.deepEqual(losses.slice(0, 3), []);
-  assert.ok(count.needless < count.fresh / 4);
+  assert.ok(count.needless < count.fresh / 7);
 });

@@ -14,8 +14,8 @@ import type { Entry } from './ledger.ts';
 import { findUse, requireUnused } from './locks.ts';
 import { copyPathOf, type Names } from './names.ts';
 import { isElsewhere, movedEntry, locateEntryRecord, stayingEntry } from './records.ts';
-import { addShown, readText } from './shown-versions.ts';
-import { perform, stagedPathOf, stageMirrorFile } from './swaps.ts';
+import { shownOfRemoved, withShown } from './replaced-texts.ts';
+import { perform, stageMirrorFile } from './swaps.ts';
 import { contentSizeAndType, isBehind, isVersion, mirrorFileOriginOf, contextReplacedBySave } from './versions.ts';
 import { withAllAdditions, type Version } from './versions.ts';
 import type { Plan, Staged, Workspace } from './workspace.ts';
@@ -167,21 +167,6 @@ async function planFiles(
 }
 
 /**
- * Lets a staged file remember the texts that an editor may have loaded before it.
- * @param earlier The key's main file, or a conflict copy if the user has deleted that file.
- */
-async function withShown(space: Workspace, swap: Staged, earlier: Entry | undefined): Promise<Staged> {
-  const { disk, ledger } = space;
-  const { next } = swap;
-  if (next === undefined) return swap;
-  const shown = (earlier ?? ledger.goneFrom(next.path))?.shown;
-  if (earlier === undefined && shown === undefined) return swap;
-  const text = await readText(disk, { path: stagedPathOf(space, swap), size: next.size });
-  if (text === undefined) return swap;
-  return { ...swap, next: { ...next, shown: addShown(shown, earlier && (await readText(disk, earlier)), text) } };
-}
-
-/**
  * Removes a file, or renames it if its record has moved within the bucket. A file in use keeps its path and takes the new
  * key, so that its saves reach the record.
  */
@@ -194,7 +179,7 @@ async function planLeaving(space: Workspace, old: Entry, pulling: Pulling, plan:
   const isInUse = moved !== undefined && (await findUse(space, old.path)) !== undefined;
   if (moved === undefined || space.ledger.of(moved.key).length > 0 || pulling.busy.has(moved.key)) {
     await requireUnused(space, old.path);
-    const shown = addShown(old.shown, await readText(space.disk, old));
+    const shown = await shownOfRemoved(space, old);
     plan.swaps.push({ name: space.newId(), old: { ...old, shown, ...(hasDeparted(found) && { hasDeparted: true }) } });
   } else if (isInUse || old.movedFrom === moved.key) {
     plan.kept.push(stayingEntry(old, moved));

@@ -3,12 +3,18 @@ import { evictedPathOf, mayBeUserFile } from '../../base/disk/program-files.ts';
 import { splitExtension } from '../../base/formats/name-type.ts';
 import type { Entry } from './ledger.ts';
 import type { Stat } from './ports.ts';
+import { unlinked } from './records.ts';
 import type { Workspace } from './workspace.ts';
 
-/** Forgets files without deleting their keys. The keys get files again unless their paths are ignored. */
-export async function unlink({ ledger, changed }: Workspace, entries: readonly Entry[]): Promise<void> {
+/**
+ * Forgets files without deleting their keys. The keys get files again unless their paths are ignored, so the other paths
+ * remember what they have shown.
+ */
+export async function unlink(space: Workspace, entries: readonly Entry[]): Promise<void> {
+  const { ledger, tree, changed } = space;
   for (const { key } of entries) changed.add(key);
-  await ledger.commit({ drop: entries.map(({ path }) => path) });
+  const mayReturn = ({ role, path }: Entry): boolean => role === 'main' && !tree.rules.ignores(path);
+  await ledger.commit(...entries.map((entry) => (mayReturn(entry) ? unlinked(space, entry) : { drop: [entry.path] })));
 }
 
 /** The linked files that the ignore file excludes, with their conflict copies. */

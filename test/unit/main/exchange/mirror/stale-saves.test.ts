@@ -2,11 +2,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { isCopyName } from '../../../../../main/exchange/mirror/names.ts';
-import { addShown, decodeShown, hashText, VERSIONS_MAX } from '../../../../../main/exchange/mirror/shown-versions.ts';
+import { addShown, decodeShown, NO_TEXT, VERSIONS_MAX } from '../../../../../main/exchange/mirror/shown-versions.ts';
 import { isStaleSave } from '../../../../../main/exchange/mirror/stale-saves.ts';
+import { hashText } from '../../../../../main/exchange/mirror/text-hashes.ts';
 import { Mirrored } from './mirrored.ts';
 
-const hashed = (text: string) => hashText(Buffer.from(text));
+const hashed = (text: string) => hashText(Buffer.from(text)) ?? NO_TEXT;
 
 function shownOf(versions: readonly string[]): string | undefined {
   let shown: string | undefined;
@@ -43,6 +44,30 @@ const STALE: Readonly<Record<string, readonly string[]>> = {
     'price 10\nend\nada',
   ],
   'is no text': ['a', 'b', '\0'],
+  'is a text, and the file no longer is': ['a', '\0', 'a\nada'],
+  'is older than a binary version': ['a', 'a\nben', '\0', 'a\nben\nmore', 'a\nben\nada'],
+  'has a line that only forgotten versions had': [
+    'price 12\nend\nold',
+    'gone\nprice 12\nend',
+    ...typed.slice(1),
+    'price 12\nend',
+    'ada\ngone\nprice 12\nend',
+  ],
+  'has edited a removed row': ['a,b\nMeier,open\nc,d', 'a,b\nc,d', 'a,b\nMeier,paid\nc,d'],
+  'has edited and moved a removed line': ['a\npay rent\nc\nd', 'a\nc\nd', 'a\nc\nd\npay rent today'],
+  'has rewritten an item that was ticked': ['- [ ] a\n- [ ] b', '- [x] a\n- [ ] b', '- [ ] b\n- [ ] c'],
+  'has rewritten a moved line in its old place': ['a\nb\nc', 'b\nc\na', 'ada\nb\nc'],
+  'has ticked the other of two equal items': ['- [ ] a\nb\n- [ ] a', '- [x] a\nb\n- [ ] a', '- [ ] a\nb\n- [x] a'],
+  'has another number with a decimal comma': ['price 10', 'price 12', 'price 12,50'],
+  'lacks a blank line': ['a\nb\nc', 'a\n\nb\nc', 'a\nb\nc\nada'],
+  'has its own line in place of a blank one': ['a\nb', 'a\n\nb', 'a\nada\nb'],
+  'has a removed blank line': ['a\n\nb', 'a\nb', 'a today\n\nb'],
+  'lacks trailing spaces': ['a\nb', 'a  \nb', 'a\nb\nada'],
+  'lacks the last line break': ['a', 'a\n', 'ada\na'],
+  'has the old line endings': ['a\r\nb', 'a\nb', 'a\r\nb\r\nada'],
+  'has the old byte order mark': ['\uFEFFa', 'a', '\uFEFFa\nada'],
+  'shares only a new indentation': ['a\nb\nc', ' a\n b\n c\nben', ' a\n b\n c\nada'],
+  'shares only punctuation': ['[]', '[\n{\n"a": 1\n}\n]', '[\n{\n"b": 2\n}\n]'],
 };
 
 const FRESH: Readonly<Record<string, readonly string[]>> = {
@@ -58,6 +83,14 @@ const FRESH: Readonly<Record<string, readonly string[]>> = {
   'changes another field': ['{"n":10,"s":"a"}', '{"n":9,"s":"a"}', '{"n":9,"s":"b"}'],
   'rewrites one of three new lines': ['a', 'a\n1\n2\n3', 'a\n1\ntwo\n3'],
   'has other line endings and a byte order mark': ['a\n', 'ben\na\n', '\uFEFFben\r\na\r\nada'],
+  'moves a new line': ['a\nb', 'a\nb\nben', 'ben\na\nb'],
+  'continues an item that was ticked': ['- [ ] a', '- [x] a', '- [x] a today'],
+  'removes an item that was moved': ['a\nb\nc', 'b\nc\na', 'b\nc'],
+  'adds an item in place of a removed one': ['- [ ] Call Meier\nend', 'end', '- [ ] Pay rent\nend'],
+  'changes another cell of a changed row': ['Meier,Bonn,12,open', 'Meier,Köln,12,open', 'Meier,Köln,12,paid'],
+  'edits beside a new blank line': ['a\nb', 'a\n\nb', 'a today\n\nb\nada'],
+  'types on a new last line': ['a\n', 'a\n\n', 'a\nada\n'],
+  'is binary, like the file': ['a', '\0', '\0ada'],
   'follows much typing': [...typed, `ada\n${typed.at(-1)}`],
 };
 
@@ -148,6 +181,31 @@ test('a file remembers its texts while the team deletes and recreates its key', 
   await benSaves(mirrored, undefined);
   await benSaves(mirrored, `${BENS}five\n`);
   assert.deepEqual(await adaSaves(mirrored, `${BENS}four\nsix\n`), [`${BENS}five\n`, `${BENS}four\nsix\n`]);
+});
+
+// @tier ci, portable
+test('a file that was missing when a newer version arrived remembers its text', async () => {
+  for (const [text, versions] of [
+    [ADAS, [ADAS, BENS]],
+    [`${BENS}four\n`, [`${BENS}four\n`]],
+  ] as const)
+    for (const isPaused of [false]) {
+      const mirrored = await Mirrored.start();
+      const paths = isPaused ? [PATH, 'b.md'] : [PATH];
+      for (const path of paths) mirrored.disk.write(path, FIRST);
+      await mirrored.run(2_000);
+      for (const path of paths) mirrored.disk.remove(path);
+      await mirrored.run();
+      await mirrored.benWrites(PATH, BENS);
+      if (isPaused) await mirrored.answer('restore');
+      await mirrored.run(2_000);
+      assert.equal(mirrored.disk.texts[PATH], BENS);
+      assert.deepEqual(await adaSaves(mirrored, text), versions);
+    }
+});
+
+test('any save is stale after a text that is not known', () => {
+  assert.ok(isStaleSave(addShown(undefined, null, hashed('a')), Buffer.from('a\nb')));
 });
 
 // @tier ci, portable
