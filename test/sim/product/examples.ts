@@ -1,5 +1,9 @@
 /** Lists of steps that show the outcome of an operation. They run with seed 1. */
 export const EXAMPLES: Readonly<Record<string, string>> = {
+  'a save in a mirror that replaces a teammate’s token is a conflict':
+    '4 ada create shop/N4.md; 5 ada create shop/N5.json; 6 ben mirror shop; 7 ada edit t4; 8 ada edit t5; 14 ben save-in-mirror t4; 15 ben save-in-mirror t5; 16 ada resolve t4',
+  'a save in a mirror that keeps two new lines may replace a third':
+    '4 ada create shop/N4.md; 6 ben mirror shop; 7 ada edit t4; 8 ada edit t4; 9 ada edit t4; 14 ben save-in-mirror t4; 15 ben save-in-mirror t4',
   'a deleted folder pauses its mirror, and its picture moves to a note elsewhere':
     '4 ada create shop/N4.md; 5 ada attach t4; 6 ada create office/N6.md; 7 ada link t6 t5; 8 ben mirror shop; 9 ada delete-folder shop/ crash=2',
   'the undo of a folder’s deletion takes its picture back, and resumes its mirror':

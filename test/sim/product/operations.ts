@@ -9,10 +9,11 @@ import { demand } from '../checkers/violation.ts';
 import { ACCESS_OPERATIONS } from './access.ts';
 import { COMMENT_OPERATIONS, commentsOn } from './comments.ts';
 import { CONDITIONAL_EDIT } from './conditions.ts';
-import { contentOf, DUE, edited, editsIn, firstText, kindOf, SLOTS, takenBack, thingIn } from './content.ts';
+import { contentOf, DUE, edited, editsIn, firstText, kindOf, takenBack, thingIn } from './content.ts';
 import { EXPIRY_OPERATIONS } from './expiry.ts';
 import { isPartOffline } from './large-files.ts';
 import { backUp, checkAtRest, demandFiles, demandSame } from './laws.ts';
+import { recordMirrorSave } from './mirror-saves.ts';
 import { folderOf, type Moment, saw } from './model.ts';
 import type { Operation } from './operation.ts';
 import { drawCompanions, startWithOwner } from './partitioned.ts';
@@ -389,11 +390,13 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
   mirror: {
     weight: 3,
     draw: (choose) => [choose.bucket()],
-    async run({ world, device, api, now }, bucket) {
+    async run({ world, device, api, now, view }, bucket) {
       if (world.mirrors.has(device)) skip();
       const dir = join(world.team.dir, `mirror-${device.name}`);
       await api.startMirror({ bucket, dir });
-      world.mirrors.set(device, { ...now, dir, bucket, saves: new Map() });
+      const files = view.filter(({ place, isConflict }) => nameOf(place).bucket === bucket && !isConflict);
+      const saves = new Map(files.map(({ thing, texts }) => [thing, { ...now, text: texts[0] }]));
+      world.mirrors.set(device, { ...now, dir, bucket, saves });
     },
   },
   'save-in-mirror': {
@@ -402,29 +405,15 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
     draw: (choose) => (choose.person.world.mirrors.has(choose.person.device) ? [choose.thing()] : skip()),
     async run(person, thing) {
       const { dir, saves, ...started } = person.world.mirrors.get(person.device) ?? skip();
-      const { place, content } = person.open(thing);
+      const item = person.open(thing);
       await person.world.team.pass(SAVE_MS);
       const { path } = filesIn(dir).find((file) => file.thing === thing) ?? skip();
       const [mirror] = (await person.api.mirrors({})).mirrors;
       // A mirror that could not follow its folder has stopped, and says so. A save would only change the file.
-      if (mirror?.state === 'failed' && mirror.bucket !== nameOf(place).bucket) skip();
-      // A save that undoes a change since the last save may be stale. `mirror-stale-saves.test.ts` covers those.
-      const since = saves.get(thing) ?? started;
-      const changed = person.model
-        .events(thing)
-        .filter(({ step }) => person.now.seen.has(step) && step !== since.step && !since.seen.has(step))
-        .flatMap(({ before, after }) =>
-          [...(before?.tokens ?? []), ...(after?.tokens ?? [])].filter(
-            (token) => before?.tokens.includes(token) !== after?.tokens.includes(token),
-          ),
-        );
-      const isUndone = (token: string): boolean =>
-        Number(token.slice(1)) % SLOTS === person.now.step % SLOTS ||
-        (kindOf(place) === 'row' && !content.tokens.includes(token));
-      if (changed.some(isUndone)) skip();
-      saves.set(thing, person.now);
-      const after = contentOf([await saveFile(person, join(dir, path))]);
-      person.record(thing, { kind: 'write', place, before: content, after });
+      if (mirror?.state === 'failed' && mirror.bucket !== nameOf(item.place).bucket) skip();
+      const text = await saveFile(person, join(dir, path));
+      await recordMirrorSave(person, item, text, saves.get(thing) ?? started);
+      saves.set(thing, { ...person.now, text });
     },
   },
   'open-file': {

@@ -56,6 +56,9 @@ interface Paper {
   isRevoked: boolean;
 }
 
+/** A file's last save, or the start of its mirror. `text` is absent if the mirror had no single file of the thing. */
+export type LastSave = Moment & { readonly text?: string | undefined };
+
 export class World {
   readonly model = new Model();
   readonly exemptions = new Exemptions();
@@ -84,7 +87,7 @@ export class World {
   /** `saves` has the last save of each thing in the mirror. */
   readonly mirrors = new Map<
     Device,
-    Moment & { readonly dir: string; readonly bucket: string; readonly saves: Map<string, Moment> }
+    Moment & { readonly dir: string; readonly bucket: string; readonly saves: Map<string, LastSave> }
   >();
   /** The thing of each permanent id. */
   readonly labels = new Map<string, string>();
