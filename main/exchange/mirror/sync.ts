@@ -34,7 +34,7 @@ import type { Stat, SyncPorts } from './ports.ts';
 import { departedError, toMirrorError, Failures, PROBLEMS_MAX } from './problems.ts';
 import { pull, pullRounds } from './pull.ts';
 import { entryOfReleasedPath, newEntry, push, recoverWrites, type Save } from './push.ts';
-import { forgetOldPaths } from './records.ts';
+import { forgetOldPaths, unlinked } from './records.ts';
 import { findRenames, moveKeys, renamed } from './renames.ts';
 import { findDisplaced } from './reused-paths.ts';
 import type { MirrorSettings } from './settings.ts';
@@ -342,7 +342,7 @@ export class Sync {
     const space = this.#space;
     const { disk, ledger } = space;
     const named = new Set(paths);
-    const drop: string[] = [];
+    const dropped: Change[] = [];
     let { marker, generation } = ledger.settings;
     const isOtherFolder = !(await this.#isOwnFolder());
     if (isOtherFolder !== (reason === 'folder-missing'))
@@ -355,15 +355,20 @@ export class Sync {
       await makeMarker(disk, marker);
     }
     const statOf = exactStat(disk);
-    for (const { path, stamp } of ledger.entries) {
+    for (const entry of ledger.entries) {
+      const { path, stamp, role } = entry;
       if (!isOtherFolder && !named.has(path)) continue;
       const stat = await statOf(path);
       const isGone = stat?.kind !== 'file';
-      if (isGone ? answer === 'restore' || !named.has(path) : isOtherFolder && stat.stamp !== stamp) drop.push(path);
+      if (isGone ? answer === 'restore' || !named.has(path) : isOtherFolder && stat.stamp !== stamp)
+        dropped.push(isGone && role === 'main' ? unlinked(space, entry) : { drop: [path] });
     }
     const ended = isOtherFolder ? ledger.swaps : [];
     const isReset = ledger.settings.isReset && 'answered';
-    await ledger.commit({ drop, ended, settings: { ...ledger.settings, marker, generation, isReset, deleted: [] } });
+    await ledger.commit(...dropped, {
+      ended,
+      settings: { ...ledger.settings, marker, generation, isReset, deleted: [] },
+    });
     this.#question = undefined;
     this.#approved = answer === 'delete' ? named : new Set();
   }
@@ -562,8 +567,8 @@ export class Sync {
       hidden.filter((entry) => this.#hasLasted(missedMs(entry), SAVE_GAP_MS)),
     );
     // A file that was both moved and evicted between two scans is recognized by its content once it is back.
-    const unlinked = [...evictedFiles(space.tree).keys()].filter((path) => space.ledger.at(path) === undefined);
-    const names = new Set(unlinked.map(baseNameOf));
+    const evicted = [...evictedFiles(space.tree).keys()].filter((path) => space.ledger.at(path) === undefined);
+    const names = new Set(evicted.map(baseNameOf));
     const moved = missing.filter(({ path }) => path.split('/').some((name) => names.has(name)));
     for (const { path } of moved) this.#skip(path, 'maybeEvicted');
     return [...hidden, ...moved];

@@ -189,7 +189,7 @@ test('a file that was missing when a newer version arrived remembers its text', 
     [ADAS, [ADAS, BENS]],
     [`${BENS}four\n`, [`${BENS}four\n`]],
   ] as const)
-    for (const isPaused of [false]) {
+    for (const isPaused of [false, true]) {
       const mirrored = await Mirrored.start();
       const paths = isPaused ? [PATH, 'b.md'] : [PATH];
       for (const path of paths) mirrored.disk.write(path, FIRST);
