@@ -37,6 +37,7 @@ const statusSchema = v.object({
     detail: v.string(),
     phrases: v.exactOptional(v.object({ words: phraseSchema, detail: v.exactOptional(phraseSchema) })),
     underWay: count,
+    isReceiving: v.optional(v.literal(true)),
   }),
 });
 
@@ -95,10 +96,11 @@ const memberSchema = v.object({ memberId: v.string(), liveness: v.string(), self
 export function waitingOf(status: ParsedStatus, members: unknown): Waiting {
   const known = parseOrNull(v.array(memberSchema), members) ?? [];
   const reachable = known.some(({ memberId, liveness }) => liveness === 'alive' && (status.hints[memberId] ?? 0) > 0);
-  const { verdict, isSafe, underWay } = status.safety;
+  const { verdict, isSafe, underWay, isReceiving } = status.safety;
   const { words, detail } = closingText(status.safety);
   const waiting = {
     underWay,
+    ...(isReceiving && { isReceiving }),
     // `one-copy` hides whether other records still wait for a copy, such as hints from before the start.
     isSafe: isSafe || (verdict === 'one-copy' && status.closing?.isSafe === true),
     isReadOnly: verdict === 'read-only',

@@ -35,6 +35,8 @@ export interface Waiting {
   readonly isReadOnly: boolean;
   /** True while the data folder is being encrypted or decrypted. */
   readonly isConverting?: boolean;
+  /** True while the member receives a large file, perhaps from a phone or a program. */
+  readonly isReceiving?: boolean;
   /** The number of queued hints. `reachable` is true if any of their targets is online. */
   readonly hints: number;
   readonly reachable: boolean;
@@ -65,6 +67,11 @@ export function beginQuit(now: number, visible: boolean): QuitRun {
   return { askedAt: now, deadlineAt: now + limitMs, limitMs, visible };
 }
 
+/** The window's own transfers come first, because only the window knows whether they have stalled. */
+export function transfersOf(own: UploadState, waiting: Waiting | null): UploadState {
+  return own === 'none' && waiting?.isReceiving === true ? 'running' : own;
+}
+
 /** Restarts the time limit while file transfers are unfinished, if a user is present. */
 export function forTransfers(run: QuitRun, now: number, transfers: UploadState): QuitRun {
   return run.visible && transfers !== 'none' ? { ...run, deadlineAt: now + run.limitMs } : run;
@@ -84,7 +91,7 @@ export function extendDeadline(run: QuitRun, now: number): QuitRun {
 
 /**
  * @param waiting `null` if the member does not respond.
- * @param transfers The state of the window's uploads and downloads.
+ * @param transfers The state of the uploads and downloads.
  * @param hasUnsavedTyping True while the window has typing that the member has not stored.
  */
 export function quitAction(
@@ -113,10 +120,10 @@ export function quitAction(
   return { kind: 'show', words: waiting.words, detail: `${waiting.detail} ${t('quitDeadline', { limit })}` };
 }
 
-/** Of several teams, returns one that delays every quit, or else one that delays a quit with a user present. */
+/** Of several teams, returns one that receives a file, delays every quit, or delays a quit with a user present. */
 export function mostPressing(teams: readonly Waiting[]): Waiting | null {
   const delaying = (visible: boolean): Waiting | undefined => teams.find((team) => !isDone({ visible }, team));
-  return delaying(false) ?? delaying(true) ?? teams[0] ?? null;
+  return teams.find(({ isReceiving }) => isReceiving) ?? delaying(false) ?? delaying(true) ?? teams[0] ?? null;
 }
 
 /** Waits for offline members only if a user is present who could switch a device on. */

@@ -11,6 +11,7 @@ import {
   type QuitAction,
   type QuitRun,
   extendDeadline,
+  transfersOf,
   type Waiting,
 } from './quit-plan.ts';
 import { t } from './messages.ts';
@@ -92,7 +93,7 @@ export class Quitting {
       const waiting = await this.#ask();
       if (this.#run === null) return;
       const now = performance.now();
-      const transfers = before === 'none' ? this.#parts.transfers() : before;
+      const transfers = transfersOf(before === 'none' ? this.#parts.transfers() : before, waiting);
       this.#run = forConversion(forTransfers(this.#run, now, transfers), now, waiting);
       const move = quitAction(this.#run, waiting, now, transfers, wasUnsaved || this.#parts.hasUnsavedTyping());
       if (move.kind === 'quit') {

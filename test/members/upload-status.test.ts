@@ -1,7 +1,7 @@
 /** Checks `safety` while a member receives a large file. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
-import { PassThrough } from 'node:stream';
+import { PassThrough, Readable } from 'node:stream';
 import { test } from 'node:test';
 import { TIMEOUT } from '../patience.ts';
 import { formTeam } from './virtual-team.ts';
@@ -27,8 +27,13 @@ test('a member is not safe to close between the parts of a file', TIMEOUT, async
 
   // A phone sends each part in a call, and may never send the last.
   const { fileId, generation } = await ada.call('beginFile', { ...name, uploadId: 'phone', size: 2_000_000 });
-  await ada.call('putPart', { ...name, fileId, generation, offset: 0, bytes: randomBytes(9).toString('base64') });
-  await team.pass(3_000);
   assert.equal(await verdict(), 'saving');
+  await ada.call('putPart', { ...name, fileId, generation, offset: 0, bytes: randomBytes(9).toString('base64') });
+  // The end of another upload does not hide this one.
+  const other = { ...name, key: 'Photo.jpg', contentType: 'image/jpeg' };
+  await ada.member.backend.session.files.uploads.store(other, Readable.from([randomBytes(9)]));
+  await team.pass(10_000);
+  const { safety } = await ada.call('status', {});
+  assert.deepEqual([safety.verdict, safety.isReceiving], ['saving', true]);
   await untilSafe();
 });

@@ -58,6 +58,8 @@ export interface Safety extends Pick<Closing, 'isSafe' | 'words' | 'detail' | 'u
     /** The verdict that the texts describe, if it differs. */
     readonly verdict?: ClosingVerdict;
   };
+  /** Set while a large file is arriving. Stopping the member would interrupt it. */
+  readonly isReceiving?: true;
   /** Keys written here since startup whose latest write is not safe. */
   readonly unconfirmed: number;
 }

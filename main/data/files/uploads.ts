@@ -94,13 +94,13 @@ const MEBIBYTE = 1024 * 1024;
 /** Free disk space is checked after this many new parts (about 16 MiB). */
 const LOOK_EVERY = 32;
 /** A window that sends no part for this long has paused its upload, or has gone. */
-const PART_GAP_MS = 5_000;
+const PART_GAP_MS = 15_000;
 
 export class Uploads {
   readonly #init: UploadsInit;
   #streams = 0;
-  /** The latest part that was sent separately, until its upload finishes. */
-  #lastPart: { readonly id: string; readonly atMs: number } | undefined;
+  /** The time of the latest call of each unfinished upload whose parts are sent separately. */
+  readonly #lastCallMs = new Map<string, number>();
 
   constructor(init: UploadsInit) {
     this.#init = init;
@@ -108,7 +108,18 @@ export class Uploads {
 
   /** Whether a file is arriving. Between its parts, the engine has no write under way. */
   get isReceiving(): boolean {
-    return this.#streams > 0 || this.#init.parts.clock.nowMs() - (this.#lastPart?.atMs ?? -Infinity) < PART_GAP_MS;
+    this.#dropIdle();
+    return this.#streams > 0 || this.#lastCallMs.size > 0;
+  }
+
+  #markActive(id: string): void {
+    this.#dropIdle();
+    this.#lastCallMs.set(id, this.#init.parts.clock.nowMs());
+  }
+
+  #dropIdle(): void {
+    const nowMs = this.#init.parts.clock.nowMs();
+    for (const [id, atMs] of this.#lastCallMs) if (nowMs - atMs >= PART_GAP_MS) this.#lastCallMs.delete(id);
   }
 
   /** Returns the SHA-256 of each `PART_BYTES` that earlier attempts have stored from the start of the file. */
@@ -132,6 +143,7 @@ export class Uploads {
     const upload = await this.#open(name, uploadId, false);
     await this.#mustFit(size - bytesOf(upload.stored));
     await this.#init.chunked.begin(upload);
+    this.#markActive(upload.id);
     return upload;
   }
 
@@ -148,7 +160,7 @@ export class Uploads {
       ...(writeId !== undefined && { writeId }),
       isAwaited: false,
     });
-    this.#lastPart = { id, atMs: this.#init.parts.clock.nowMs() };
+    this.#markActive(id);
     return hash;
   }
 
@@ -218,7 +230,7 @@ export class Uploads {
 
   async #finish(name: KeyName, upload: UploadName, manifest: Manifest, tookMs: number): Promise<EncodedManifest> {
     await this.#init.chunked.finish(name, upload, manifest, tookMs);
-    if (this.#lastPart?.id === upload.id) this.#lastPart = undefined;
+    this.#lastCallMs.delete(upload.id);
     return { value: encodeManifest(manifest), contentType: storedTypeOf(manifest) };
   }
 

@@ -186,13 +186,19 @@ function closingFrom(source: StatusSource): Pick<Status, 'closing' | 'safety'> {
   const { words, detail, phrases } = safety;
   const isMisleading = closing.isSafe && safety.verdict === 'one-copy';
   const worded = isMisleading ? { ...closing, words, detail, ...(phrases && { phrases }) } : closing;
-  return { closing: withDeviceFiles(worded, source), safety: withDeviceFiles(safety, source) };
+  return {
+    closing: withDeviceFiles(worded, source),
+    safety: { ...withDeviceFiles(safety, source), ...(isReceiving(source) && { isReceiving: true }) },
+  };
+}
+
+function isReceiving(source: StatusSource): boolean {
+  return source.engine() !== undefined && source.session.files.uploads.isReceiving;
 }
 
 function withDeviceFiles<T extends Status['safety']>(verdict: T, source: StatusSource): T {
   const { held, isStoring = false } = source.unstoredFiles();
-  const isReceiving = source.engine() !== undefined && source.session.files.uploads.isReceiving;
-  return withFiles(verdict, held, isStoring || isReceiving);
+  return withFiles(verdict, held, isStoring || isReceiving(source));
 }
 
 function placementFacts(

@@ -4,11 +4,13 @@ import {
   ANSWER_MAX_MS,
   beginQuit,
   forTransfers,
+  mostPressing,
   QUIT_DEADLINE_MS,
   quitAction,
   SIGTERM_DEADLINE_MS,
   SILENT_MS,
   WAIT_DEADLINE_MS,
+  transfersOf,
   type Waiting,
   extendDeadline,
 } from '../../../../main/desktop/quit-plan.ts';
@@ -140,4 +142,10 @@ test('SIGTERM waits for writes silently, not for absent members', () => {
 
 test('the quit page escapes its text', () => {
   assert.doesNotMatch(quitPage({ words: '<b>', detail: '"<img>', nonce: 'AAAAAAAAAAAAAAAA' }), /<b>|<img>/);
+});
+
+test('an upload from a phone or a program, into any team, delays quitting like the window’s own', () => {
+  const waiting = mostPressing([HINTS, { ...SAFE, isReceiving: true }]);
+  assert.equal(transfersOf('none', waiting), 'running');
+  assert.equal(transfersOf('none', HINTS), 'none');
 });
