@@ -23,8 +23,8 @@ export class Arrivals {
   readonly #space: Workspace;
   /** When each file without a key was first seen. */
   #firstMs = new Map<string, number>();
-  /** When each `.git` and each lock was first seen, by path. */
-  readonly #signs = new Map<string, number>();
+  /** When each `.git` and each lock was first seen, by path. A `.git` of the first scan has no `id`. */
+  readonly #signs = new Map<string, { readonly sinceMs: number; readonly id?: string }>();
   #run = newRun(-Infinity);
   /** The end of the first scan. What that scan has found was there before. */
   #startedMs: number | undefined;
@@ -47,7 +47,7 @@ export class Arrivals {
     this.#passMs = passMs;
     this.#due.clear();
     if (this.#startedMs === undefined) {
-      for (const path of tree.git.repositories) this.#signs.set(path, -Infinity);
+      for (const path of tree.git.repositories) this.#signs.set(path, { sinceMs: -Infinity });
       this.#run = newRun(-Infinity);
     }
     const startedMs = (this.#startedMs ??= clock.nowMs());
@@ -123,9 +123,11 @@ export class Arrivals {
 
   async #isNew(path: string): Promise<boolean> {
     const nowMs = this.#space.clock.nowMs();
-    if ((await this.#stat(path)) === undefined) this.#signs.delete(path);
-    else if (!this.#signs.has(path)) this.#signs.set(path, nowMs);
-    return nowMs < (this.#signs.get(path) ?? -Infinity) + WAIT_MAX_MS;
+    const id = (await this.#stat(path))?.id;
+    const known = this.#signs.get(path);
+    if (id === undefined) this.#signs.delete(path);
+    else if (known === undefined || (known.id ?? id) !== id) this.#signs.set(path, { sinceMs: nowMs, id });
+    return nowMs < (this.#signs.get(path)?.sinceMs ?? -Infinity) + WAIT_MAX_MS;
   }
 
   #stat(path: string): Promise<Stat | undefined> {
