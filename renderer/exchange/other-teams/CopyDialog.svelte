@@ -40,6 +40,7 @@
   /** Has no default, because one answer leaves the items readable here, and the other loses their history. */
   let erase = $state<boolean>();
   let isEraseMissing = $state(false);
+  let eraseChoices = $state<HTMLElement>();
   let copy = $state.raw<TeamCopy | null>(null);
   let rule = $state.raw<Expiry>();
   let isTargetPlain = $state(false);
@@ -81,6 +82,7 @@
   function preview(event: SubmitEvent): void {
     event.preventDefault();
     isEraseMissing = move && erase === undefined;
+    if (isEraseMissing) eraseChoices?.querySelector('input')?.focus();
     if (bucketError !== null || isEraseMissing || isBusy) return;
     const keysOf = (areFolders: boolean): string[] =>
       items.filter(({ isFolder }) => isFolder === areFolders).map(({ key }) => key);
@@ -133,8 +135,13 @@
         {/each}
       </fieldset>
       {#if move}
-        <fieldset class="stack">
+        <fieldset class="stack" bind:this={eraseChoices}>
           <legend class="form-label">{t('eraseQuestion', { team: app.teamTitle })}</legend>
+          <ErrorText
+            error={isEraseMissing && erase === undefined ? t('eraseMissing') : null}
+            small
+            testid="team-copy-unanswered"
+          />
           {#each ['erase', 'keep'] as const as choice (choice)}
             <ChoiceCard
               name="erase"
@@ -146,11 +153,6 @@
               onChoose={() => (erase = choice === 'erase')}
             />
           {/each}
-          <ErrorText
-            error={isEraseMissing && erase === undefined ? t('eraseMissing') : null}
-            small
-            testid="team-copy-unanswered"
-          />
         </fieldset>
       {/if}
     </form>

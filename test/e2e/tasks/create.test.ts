@@ -277,6 +277,7 @@ test('another team is a destination of Move', TIMEOUT, async () => {
   await page.getByTestId('rename-bucket').selectOption({ label: 'Club' });
   await click(page, 'confirm-rename', 'team-copy-next');
   await page.getByTestId('team-copy-unanswered').waitFor();
+  await page.locator('[name=erase]:focus:not(:checked)').waitFor();
   await screenshot(page, 'move-to-team');
   await assertAccessible(page, 'the question about the original');
   await page.getByRole('radio', { name: /^Delete permanently.*gone from both teams/ }).check();
