@@ -13,6 +13,8 @@ export interface PairingGuestInit {
   readonly identity: () => Identity;
   /** The names of this device and its user. */
   readonly asker: () => JoinerNames;
+  /** Rejects if `join` would, so that no host admits this device in vain. */
+  readonly assertCanJoin: () => Promise<void>;
   readonly join: (init: { readonly invite: string; readonly person?: string | null }) => Promise<TeamInfo>;
   /** Whether mDNS is enabled. */
   readonly mdns: boolean;
@@ -62,6 +64,7 @@ export class PairingGuest {
    * @throws ApiError if pairing fails before the words are ready.
    */
   async ask(id: string, person: string | null | undefined, confirms = false): Promise<NeighboursInfo> {
+    await this.#init.assertCanJoin();
     const neighbour = this.#search?.all.find(({ member }) => member === id);
     if (neighbour === undefined) throw new ApiError('NOT_FOUND', t.phrase('hostNotFound'));
     this.stopAsking();

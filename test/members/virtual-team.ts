@@ -344,6 +344,7 @@ export class Device {
     const teamsFor = (): Partial<Teams> => ({
       copies: () => (this.#copies ??= this.#startCopies()),
       plainDirs: async () => [],
+      hasEncryptedTeam: async () => false,
       incomingCopies: async () => {
         const running = this.#team.devices.filter(({ isRunning }) => isRunning);
         const lists = await Promise.all(running.map(async (device) => (await device.#copies)?.list() ?? []));

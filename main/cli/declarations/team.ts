@@ -128,6 +128,8 @@ a device is added, after ten minutes, or on Ctrl-C.`,
       defineCommand('teams', {
         words: '[create|join|open|rename|remove] [NAME|INVITE]',
         does: "List and manage this device's teams",
+        options: ['encrypt'],
+        optionHelp: { encrypt: 'Encrypt the new team on this device' },
         actions: {
           'create NAME': 'Create a team',
           'join INVITE': 'Join another team',
@@ -135,8 +137,16 @@ a device is added, after ten minutes, or on Ctrl-C.`,
           'rename NAME': 'Give the current team this name',
           'remove NAME': 'Remove a team from this device',
         },
-        more: 'To run another command in one of these teams, add --team NAME.',
+        more: `To run another command in one of these teams, add --team NAME. If any team of this device is encrypted,
+a new team takes the steps of "ringleaf encrypt on" first. Without a terminal, it then needs --encrypt.`,
         examples: ["ringleaf teams create 'Only me'", 'ringleaf teams'],
+        forms: [
+          {
+            options: ['encrypt'],
+            applies: 'to "teams create" and "teams join"',
+            when: ({ words: [action] }) => action === 'create' || action === 'join',
+          },
+        ],
         load: async () => (await import('../team/teams-command.ts')).teams,
       }),
       defineCommand('copy-to', {

@@ -3,7 +3,7 @@ import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { standardInput } from '../../base/device/standard-input.ts';
 import { toUtf8 } from '../../base/formats/utf8-body.ts';
-import type { Conversion, DataEncryption, PlainPlace } from '../../contract/index.ts';
+import type { Conversion, DataEncryption, DataEncryptionAnswer, PlainPlace } from '../../contract/index.ts';
 import { messageOf } from '../../shared/message-of.ts';
 import { CliError, type ExitCode, jobError } from '../exit-codes.ts';
 import type { Invocation } from '../invocation.ts';
@@ -26,15 +26,16 @@ export async function encrypt(call: Invocation): Promise<ExitCode> {
     case '':
       return call.print(await call.api.dataEncryption({}), describe);
     case 'on':
-      return switchOn(call);
+      return call.print(await switchOn(call), describe);
     case 'off':
-      return follow(call, await call.api.setDataEncryption({ enabled: false }), false);
+      return call.print(await follow(call, await call.api.setDataEncryption({ enabled: false }), false), describe);
     default:
       throw new CliError(1, 'ACTION is "on" or "off"; "on" reads the unlock words from standard input');
   }
 }
 
-async function switchOn(call: Invocation): Promise<ExitCode> {
+/** Returns when the data folder is encrypted. With `--json` and no input, it only returns the words. */
+export async function switchOn(call: Invocation): Promise<DataEncryptionAnswer> {
   if ((await call.api.dataEncryption({})).obstacle?.reason === 'keyUnprotected') await protectKey(call);
   const offer = await call.api.setDataEncryption({ enabled: true });
   if (offer.words === undefined) return follow(call, offer, true);
@@ -50,7 +51,7 @@ async function switchOn(call: Invocation): Promise<ExitCode> {
   }
   const words = call.json && isTTY ? '' : await readWords();
   if (words.trim() !== '') return follow(call, await call.api.setDataEncryption({ enabled: true, words }), true);
-  if (call.json) return call.print(offer, describe);
+  if (call.json) return offer;
   throw new CliError(1, 'nothing is encrypted yet: repeat the command with the words on standard input');
 }
 
@@ -77,7 +78,7 @@ async function readWords(): Promise<string> {
 }
 
 /** Ctrl+C ends the command, and the conversion goes on. */
-async function follow(call: Invocation, first: DataEncryption, enabled: boolean): Promise<ExitCode> {
+async function follow(call: Invocation, first: DataEncryption, enabled: boolean): Promise<DataEncryption> {
   const show = (line: string): void => void (process.stderr.isTTY && process.stderr.write(`\r\x1b[K${line}`));
   let state = first;
   try {
@@ -91,7 +92,7 @@ async function follow(call: Invocation, first: DataEncryption, enabled: boolean)
   }
   if (state.error !== null) throw jobError(state.error);
   if (state.enabled !== enabled) throw new CliError(4, 'the conversion did not finish; repeat the command');
-  return call.print(state, describe);
+  return state;
 }
 
 function describe({ enabled, converting, error, obstacle, staysPlain }: DataEncryption): string {

@@ -1,18 +1,19 @@
 /** `ringleaf teams`: lists, adds, opens, renames and removes this device's teams, and copies or moves keys between them. */
 import { standardInput } from '../../base/device/standard-input.ts';
-import type { LocalTeam, Params, TeamCopy } from '../../contract/index.ts';
+import type { LocalTeam, TeamCopy } from '../../contract/index.ts';
 import { askAtTerminal, askGiven, takePassphrase } from '../../base/device/passphrase.ts';
 import { CliError, exitCodeOf, failureCode, type ExitCode } from '../exit-codes.ts';
 import { followJobInTerminal, warnOfStaleLinks } from '../output/follow-job.ts';
 import type { Invocation } from '../invocation.ts';
 import { show as printable, showName, showState, formatTerminalTable } from '../output/table.ts';
+import { addTeam } from './add-team.ts';
 import { askYesOrNo } from './neighbour-commands.ts';
 
 export async function teams(call: Invocation): Promise<ExitCode> {
   const [action] = call.words;
   if (action === undefined) return list(call);
-  if (action === 'create') return add(call, { name: call.word(1, 'NAME') });
-  if (action === 'join') return add(call, { invite: call.word(1, 'INVITE') });
+  if (action === 'create') return show(call, await addTeam(call, { name: call.word(1, 'NAME') }));
+  if (action === 'join') return show(call, await addTeam(call, { invite: call.word(1, 'INVITE') }));
   if (action === 'open') return open(call, call.word(1, 'TEAM'));
   if (action === 'rename') return rename(call, call.word(1, 'NAME'));
   if (action !== 'remove')
@@ -54,14 +55,6 @@ async function list(call: Invocation): Promise<ExitCode> {
     if (error !== undefined) call.warn(`${showName(name ?? id)}: ${error}`);
   if (result.error !== undefined) call.warn(result.error.message);
   return 0;
-}
-
-async function add(call: Invocation, params: Params<'addTeam'>): Promise<ExitCode> {
-  const { teams: before } = await call.api.teams({});
-  const added = await call.api.addTeam(params);
-  if (!added.hasEncryptedData && before.some(({ hasEncryptedData }) => hasEncryptedData))
-    call.warn(`this team is not encrypted on this device; to encrypt it, run "ringleaf encrypt on --team ${added.id}"`);
-  return show(call, added);
 }
 
 async function open(call: Invocation, team: string): Promise<ExitCode> {

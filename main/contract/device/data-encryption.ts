@@ -6,6 +6,7 @@ export interface DataEncryptionCalls {
   /**
    * Starts a conversion, and returns without waiting for it. `enabled: true` without `words` changes nothing and returns
    * the unlock words, which stay the same until the member stops. On an encrypted device, `words` are only checked.
+   * `enabled: false` also answers `needsChoice`, for the next attempt to create or join a team.
    */
   setDataEncryption: (params: { readonly enabled: boolean; readonly words?: string }) => DataEncryptionAnswer;
 }
@@ -13,6 +14,11 @@ export interface DataEncryptionCalls {
 export interface DataEncryption {
   /** Changes when a conversion has ended. */
   readonly enabled: boolean;
+  /**
+   * Another team of this device is encrypted, and this member is in no team. It creates or joins one only after it is
+   * encrypted too, or somebody has declined.
+   */
+  readonly needsChoice?: true;
   readonly converting: Conversion | null;
   /** Why the last conversion failed or is delayed. */
   readonly error: ApiErrorBody | null;

@@ -11,9 +11,10 @@ export interface TeamsCalls {
   teams: (params: Record<string, never>) => TeamList;
   /**
    * Adds a member with its own data folder. With `name` it creates a team, and with `invite` it joins one. With neither,
-   * it is in no team yet.
+   * it is in no team yet, and the next call uses it. With `encrypt`, that member must be encrypted already. It defaults
+   * to true if any team of this device is encrypted.
    */
-  addTeam: (params: { readonly name?: string; readonly invite?: string }) => LocalTeam;
+  addTeam: (params: { readonly name?: string; readonly invite?: string; readonly encrypt?: boolean }) => LocalTeam;
   /**
    * Starts a team that is locked or has failed. `team` is an id or a name. With the unlock `words` of an encrypted data
    * folder, `passphrase` is the new passphrase.

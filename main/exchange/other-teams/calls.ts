@@ -34,6 +34,7 @@ export interface Teams {
   takeReminders(team: string): Promise<Result<'takeReminders'>>;
   /** The data folders of the other teams that are not encrypted. */
   plainDirs(): Promise<readonly string[]>;
+  hasEncryptedTeam(): Promise<boolean>;
   /** The copies out of this team. @throws ApiError `NO_TEAM`. */
   copies(): Promise<Copies>;
   /** The copies from other teams into this one. */
@@ -89,8 +90,16 @@ export const TEAM_LIST_CALLS = defineCalls<TeamsHost>()({
   addTeam: {
     needs: 'reader',
     params: v.pipe(
-      v.strictObject({ name: optional(displayNameSchema(TEAM_NAME_BYTES_MAX)), invite: optional(inviteTextSchema) }),
+      v.strictObject({
+        name: optional(displayNameSchema(TEAM_NAME_BYTES_MAX)),
+        invite: optional(inviteTextSchema),
+        encrypt: optionalFlag,
+      }),
       v.check((given) => given.name === undefined || given.invite === undefined, 'either name or invite'),
+      v.check(
+        ({ name, invite, encrypt }) => encrypt === undefined || (name ?? invite) !== undefined,
+        'name or invite with encrypt',
+      ),
     ),
     http: {
       method: 'POST',

@@ -32,6 +32,8 @@ export interface SwitchInit {
   readonly interrupted: Interrupted | undefined;
   /** The work that a conversion must not interrupt, if any. */
   readonly activity: () => Promise<'jobRunning' | 'busy' | undefined>;
+  /** Whether this member is in no team, on a device that encrypts another. */
+  readonly isNewBesideEncrypted: () => Promise<boolean>;
   /** The plain files outside the data folder. */
   readonly plainOutside: () => Promise<readonly PlainPlace[]>;
   /** Stops the session and closes the store. */
@@ -63,6 +65,7 @@ export class EncryptionSwitch {
   #error: ApiError | undefined;
   #staysPlain: readonly PlainPlace[] = [];
   #work: Promise<void> | undefined;
+  #isDeclined = false;
 
   constructor(scope: Scope, init: SwitchInit) {
     this.#scope = scope;
@@ -93,12 +96,24 @@ export class EncryptionSwitch {
     return this.#requests.run(() => this.#state());
   }
 
+  /** @throws ApiError `BAD_REQUEST` if a team would be plain although nobody has declined encryption. */
+  async requireChoice(): Promise<void> {
+    if (await this.#needsChoice()) throw new ApiError('BAD_REQUEST', t.phrase('memberNeedsChoice'));
+  }
+
+  /** Like `requireChoice`, and uses up a decline, which after a failed attempt would apply to another team. */
+  async takeChoice(): Promise<void> {
+    await this.requireChoice();
+    this.#isDeclined = false;
+  }
+
   /** @throws ApiError `BAD_REQUEST`, `OVERLOADED`, `STORE_READ_ONLY`, `CONVERTING`. */
   set({ enabled, words }: Params<'setDataEncryption'>): Promise<DataEncryptionAnswer> {
     return this.#requests.run(async () => {
       const to = enabled ? 'encrypted' : 'plain';
       if (this.#converting?.to !== to) this.gate.check();
       if (enabled && words !== undefined) await this.#checkWords(words);
+      this.#isDeclined = !enabled && (await this.#init.isNewBesideEncrypted());
       if (this.#converting !== undefined) return this.#state();
       if (enabled === this.#isEnabled) {
         this.#error = undefined;
@@ -135,7 +150,11 @@ export class EncryptionSwitch {
   async #state(): Promise<DataEncryption> {
     if (this.#converting !== undefined) return this.#describe();
     await this.#findPlain();
-    return this.#describe(await this.#obstacle());
+    return { ...this.#describe(await this.#obstacle()), ...((await this.#needsChoice()) && { needsChoice: true }) };
+  }
+
+  async #needsChoice(): Promise<boolean> {
+    return !this.#isEnabled && !this.#isDeclined && this.#init.isNewBesideEncrypted();
   }
 
   #describe(obstacle?: Obstacle): DataEncryption {

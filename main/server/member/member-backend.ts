@@ -189,6 +189,7 @@ class LocalBackend implements MemberBackend {
       mdns: options.mdns,
       identity: () => localState.identity,
       asker: () => ({ name: names.current.name, person: names.current.person ?? '' }),
+      assertCanJoin: () => this.encryption.requireChoice(),
       join: (invitation) => this.join(invitation),
     });
     this.#entering = new Entering({
@@ -425,7 +426,12 @@ class LocalBackend implements MemberBackend {
     // Pairing joins without a call.
     this.gate.check();
     this.#entries += 1;
-    return infoOf(await enter().finally(() => (this.#entries -= 1)));
+    try {
+      await this.encryption.takeChoice();
+      return infoOf(await enter());
+    } finally {
+      this.#entries -= 1;
+    }
   }
 
   #openSwitch(): EncryptionSwitch {
@@ -443,6 +449,12 @@ class LocalBackend implements MemberBackend {
         if (this.#entries > 0 || isLeaving || lifecycle.renewing !== undefined) return 'busy';
         const hasJob = lifecycle.session?.jobs.list().some(isRunning) === true;
         return hasJob || this.backups.state().running !== undefined ? 'jobRunning' : undefined;
+      },
+      isNewBesideEncrypted: async () => {
+        // A new identity can only rejoin the team whose records it has, and keeps that team's setting.
+        const isNew =
+          this.team() === undefined ? localState.former === undefined : this.membership()?.status === 'removed';
+        return isNew && (await teams?.hasEncryptedTeam()) === true;
       },
       plainOutside: async () => {
         const mirrors = (await lifecycle.session?.mirrors.list()) ?? [];

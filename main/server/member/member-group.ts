@@ -30,6 +30,7 @@ import { writeDurably } from '../../base/disk/durable.ts';
 import type { Parts, Recovery } from '../../base/engine/engine.ts';
 import type { Log } from '../../base/runtime/scope.ts';
 import { StartError } from '../../base/engine/start-error.ts';
+import { t as encryptionText } from '../../shared/messages/encryption.ts';
 import { t } from '../../shared/messages/teams.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
 import type { Teams } from '../../exchange/other-teams/calls.ts';
@@ -181,6 +182,7 @@ export class MemberGroup implements TeamDispatches {
         const areEncrypted = await Promise.all(others.map((slot) => slot.hasEncryptedData()));
         return others.filter((_, at) => areEncrypted[at] === false).map(({ dataDir }) => dataDir);
       },
+      hasEncryptedTeam: () => this.#hasEncryptedTeam(),
       copies: () => this.#slot(id).copies(),
       incomingCopies: async () =>
         (await Promise.all(this.#slots.map((slot) => slot.loadedCopies()))).flat().filter(({ team }) => team === id),
@@ -210,24 +212,29 @@ export class MemberGroup implements TeamDispatches {
       dataDir,
       idOf,
       team: async (other: string) => this.#slot(other).copyTeam(),
-      hasEncryptedTeam: async () =>
-        (await Promise.all(this.#slots.map((slot) => slot.hasEncryptedData()))).includes(true),
+      hasEncryptedTeam: () => this.#hasEncryptedTeam(),
     };
     return new TeamSlot({ id, name, title, ports, start, onChange: () => this.#onChange() });
   }
 
-  async #add({ name, invite }: Params<'addTeam'>, from: string): Promise<TeamSlot> {
+  async #hasEncryptedTeam(): Promise<boolean> {
+    return (await Promise.all(this.#slots.map((slot) => slot.hasEncryptedData()))).includes(true);
+  }
+
+  async #add(params: Params<'addTeam'>, from: string): Promise<TeamSlot> {
+    const { name, invite, encrypt } = params;
     if (this.#listError !== undefined) throw this.#listError;
     const asking = (this.#slots.find(({ id }) => id === from) ?? this.#lead).member?.backend;
     const invitedTo = invite === undefined ? undefined : asking?.readInvite(invite).teamId;
     const present = this.#slots.find((slot) => slot.isInTeam && slot.member?.ready.teamId === invitedTo);
     if (present !== undefined)
       throw new ApiError('ALREADY_IN_TEAM', t.phrase('alreadyAdded', { team: present.title ?? present.name ?? '' }));
-    const unused = this.#slots.find((slot) => slot.id !== FIRST_TEAM && slot.name === null && slot.state === 'running');
+    const unused = await this.#unusedSlot(params);
     const slot = unused ?? (await this.#create());
     try {
       const { dispatch } = await slot.running();
       if (asking !== undefined) await dispatch.call('rename', { name: asking.name, person: asking.person });
+      if (encrypt === false) await dispatch.call('setDataEncryption', { enabled: false });
       if (name !== undefined) await dispatch.call('createTeam', { name });
       if (invite !== undefined) await dispatch.call('join', { invite });
     } catch (error) {
@@ -236,6 +243,23 @@ export class MemberGroup implements TeamDispatches {
     }
     await this.#save();
     return slot;
+  }
+
+  /**
+   * Finds a member that has never had a team. An encrypted one comes first, unless encryption is declined.
+   * @throws ApiError `BAD_REQUEST` if the team needs an encrypted one, and there is none.
+   */
+  async #unusedSlot({ name: team, invite, encrypt }: Params<'addTeam'>): Promise<TeamSlot | undefined> {
+    const unused = this.#slots.filter(
+      ({ id, name, state }) => id !== FIRST_TEAM && name === null && state === 'running',
+    );
+    const areEncrypted = await Promise.all(unused.map((slot) => slot.hasEncryptedData()));
+    const plain = unused[areEncrypted.indexOf(false)];
+    const encrypted = unused[areEncrypted.indexOf(true)];
+    if (encrypt === false) return plain;
+    if (encrypted === undefined && (team ?? invite) !== undefined && (encrypt ?? (await this.#hasEncryptedTeam())))
+      throw new ApiError('BAD_REQUEST', encryptionText.phrase('teamNeedsChoice'));
+    return encrypted ?? plain;
   }
 
   async #create(): Promise<TeamSlot> {

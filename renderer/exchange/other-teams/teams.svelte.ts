@@ -79,9 +79,16 @@ class Teams {
     window.location.assign(addressOf(id, route));
   }
 
-  /** Adds a team and shows it. @throws CallError. */
+  /**
+   * Adds a team and shows it. On an encrypted computer, the new member's own window creates or joins the team, after
+   * the steps of encryption.
+   * @throws CallError.
+   */
   async add(params: Params<'addTeam'>): Promise<void> {
-    await this.switchTo((await this.#app.client.addTeam(params)).id);
+    const { client } = this.#app;
+    const isEncrypted = (await client.teams({})).teams.some(({ hasEncryptedData }) => hasEncryptedData);
+    const { id } = await client.addTeam(isEncrypted ? {} : params);
+    await this.switchTo(id, isEncrypted ? welcomeRoute(params) : '');
   }
 
   /** Follows the copies that were running when the page loaded. */
@@ -106,6 +113,11 @@ class Teams {
       });
     }
   }
+}
+
+function welcomeRoute({ name, invite }: Params<'addTeam'>): string {
+  if (invite !== undefined) return `#/welcome?invite=${invite.slice(invite.lastIndexOf('/') + 1)}`;
+  return name === undefined ? '' : `#/welcome?name=${encodeURIComponent(name)}`;
 }
 
 function addressOf(id: string, route: string): string {

@@ -8,6 +8,7 @@
   import { teamDisplayName, teamsOf } from '../../exchange/other-teams/teams.svelte.ts';
   import ErrorText from '../../ui/feedback/ErrorText.svelte';
   import { Welcome } from './welcome.svelte.ts';
+  import EncryptionStep from './EncryptionStep.svelte';
   import InviteSaying from './InvitePreview.svelte';
   import PersonField from './PersonField.svelte';
   import { t } from './messages.ts';
@@ -53,11 +54,11 @@
   <ErrorText error={welcome.reading.error} small />
   <ErrorText error={welcome.error} small />
   <ErrorText error={joinFurther.error} small />
-  <p role="status">{welcome.submission.isBusy || joinFurther.isBusy ? t('reachingInviter') : ''}</p>
+  <p role="status">{welcome.isWorking || joinFurther.isBusy ? t('reachingInviter') : ''}</p>
   {#snippet footer()}
     {#if team === null}<Button
         variant="primary"
-        busy={welcome.submission.isBusy}
+        busy={welcome.isWorking}
         data-testid="join-link-submit"
         disabled={welcome.reading.error !== null}
         onclick={() => void welcome.submit()}
@@ -80,6 +81,7 @@
     <Button data-testid="join-link-cancel" onclick={close}>{team !== null && isOwn ? t('close') : t('notNow')}</Button>
   {/snippet}
 </Dialog>
+<EncryptionStep choice={welcome.encryption} />
 
 <style>
   .code {

@@ -2,6 +2,7 @@
   import Dialog from '../../ui/dialogs/Dialog.svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import { Welcome } from './welcome.svelte.ts';
+  import EncryptionStep from './EncryptionStep.svelte';
   import WelcomeForm from './WelcomeForm.svelte';
   import { t } from './messages.ts';
 
@@ -20,3 +21,4 @@
 >
   <WelcomeForm {welcome} />
 </Dialog>
+<EncryptionStep choice={welcome.encryption} />

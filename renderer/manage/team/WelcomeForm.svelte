@@ -61,14 +61,14 @@
   <Button
     variant="primary"
     type="submit"
-    busy={welcome.submission.isBusy}
+    busy={welcome.isWorking}
     disabled={!welcome.ready}
     data-testid="welcome-submit"
   >
     {joining ? t('submitJoin') : t('submitCreate')}
   </Button>
   <p class="progress small-print" role="status" data-testid="welcome-progress">
-    {#if welcome.submission.isBusy}
+    {#if welcome.isWorking}
       {joining ? t('reachingInviter') : t('creating')}
     {/if}
   </p>

@@ -2,11 +2,13 @@
   import { Link, Users } from '@lucide/svelte';
   import { onDestroy, type Snippet } from 'svelte';
   import Button from '../../ui/controls/Button.svelte';
+  import { shownTeam } from '../../client/preconnect.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { Neighbours } from './neighbours.svelte.ts';
   import { Welcome } from './welcome.svelte.ts';
   import Later from '../../ui/Lazy.svelte';
   import AskedNeighbour from './AskedNeighbour.svelte';
+  import EncryptionStep from './EncryptionStep.svelte';
   import NeighbourTeams from './NeighbourTeams.svelte';
   import { personPlace, type PersonPlace } from './person-place.ts';
   import WelcomeForm from './WelcomeForm.svelte';
@@ -18,7 +20,12 @@
   const app = getApp();
   const doctor = () => import('../../status/diagnostics/DoctorDrawer.svelte');
   const welcome = new Welcome(app);
-  const neighbours = new Neighbours(app);
+  const neighbours = new Neighbours(app, welcome.encryption);
+  // Another team's window names the team that the user has chosen to create.
+  if (shownTeam() !== '') {
+    welcome.name = new URLSearchParams(window.location.hash.split('?')[1]).get('name') ?? '';
+    void welcome.submit();
+  }
   $effect(() => {
     // A new team has no existing names to choose from.
     app.people.isNewcomer = !(welcome.mode === 'create' && welcome.submission.isBusy);
@@ -90,6 +97,7 @@
     </Button>
   </p>
 </WelcomePage>
+<EncryptionStep choice={welcome.encryption} />
 {#if app.overlays.open === 'doctor'}
   <Later load={doctor}>
     {#snippet children(DoctorDrawer)}<DoctorDrawer />{/snippet}

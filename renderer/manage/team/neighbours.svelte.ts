@@ -2,6 +2,7 @@
 import type { NeighbourInfo, NeighboursInfo } from '../../../main/contract/index.ts';
 import { displayMessageOf, type Client } from '../../client/client.ts';
 import { LiveQuery, type QueryEvents } from '../../client/live-query.svelte.ts';
+import type { EncryptionChoice } from './encryption-choice.svelte.ts';
 
 type NeighbourClient = Pick<Client, 'neighbours' | 'askNeighbour' | 'confirmWords' | 'stopAsking'>;
 
@@ -11,12 +12,14 @@ const NOBODY: NeighboursInfo = { isLooking: false, neighbours: [], asked: null }
 
 export class Neighbours {
   readonly #client: NeighbourClient;
+  readonly #encryption: EncryptionChoice;
   /** Its errors are not shown, because the call fails while joining or disconnected. */
   readonly query: LiveQuery<NeighboursInfo>;
   /** The error if the request could not even be started. */
   error = $state<string | null>(null);
 
-  constructor(app: QueryEvents & { readonly client: NeighbourClient }) {
+  constructor(app: QueryEvents & { readonly client: NeighbourClient }, encryption: EncryptionChoice) {
+    this.#encryption = encryption;
     this.#client = app.client;
     this.query = new LiveQuery(app, () => app.client.neighbours({}), { everyMs: POLL_MS });
   }
@@ -34,9 +37,10 @@ export class Neighbours {
   }
 
   /** @param who The user's name, if it has changed. */
-  async ask({ id }: Pick<NeighbourInfo, 'id'>, who: { readonly person?: string | null }): Promise<void> {
+  async ask({ id, team }: Pick<NeighbourInfo, 'id' | 'team'>, who: { readonly person?: string | null }): Promise<void> {
     this.error = null;
     try {
+      if (!(await this.#encryption.ask({ name: team }))) return;
       this.query.set(await this.#client.askNeighbour({ id, confirms: true, ...who }));
     } catch (error) {
       await this.query.refresh();

@@ -2,6 +2,7 @@
 import { action } from '../../client/action.svelte.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { errorOfField } from '../../client/field-error.ts';
+import { EncryptionChoice } from './encryption-choice.svelte.ts';
 import { InviteReading } from './invite-reading.svelte.ts';
 
 export class Welcome {
@@ -14,6 +15,7 @@ export class Welcome {
   #remembered = '';
   invite = $state('');
   readonly reading: InviteReading;
+  readonly encryption: EncryptionChoice;
   readonly submission = action(() => this.#submit());
   readonly personError = $derived(errorOfField(this.submission.failure, 'person'));
   /** Any error except one about the user's name. */
@@ -22,6 +24,11 @@ export class Welcome {
   onDone: () => void = () => undefined;
 
   readonly ready = $derived((this.mode === 'create' ? this.name : this.invite).trim() !== '');
+
+  /** False while the submission waits for the user's choice about encryption. */
+  get isWorking(): boolean {
+    return this.submission.isBusy && this.encryption.question === null;
+  }
 
   /** Contains the user's name only if it differs from the saved one. */
   get who(): { readonly person?: string | null } {
@@ -32,6 +39,7 @@ export class Welcome {
   constructor(app: App) {
     this.#app = app;
     this.reading = new InviteReading(app.client);
+    this.encryption = new EncryptionChoice(app.client);
     void this.#remember();
   }
 
@@ -53,8 +61,10 @@ export class Welcome {
   async #submit(): Promise<void> {
     const { hash } = window.location;
     const { who } = this;
-    if (this.mode === 'create') await this.#app.client.createTeam({ name: this.name.trim(), ...who });
-    else await this.#app.client.join({ invite: this.invite.trim(), ...who });
+    const team = this.mode === 'create' ? { name: this.name.trim() } : { invite: this.invite.trim() };
+    if (!(await this.encryption.ask(team))) return;
+    if (team.invite === undefined) await this.#app.client.createTeam({ name: team.name, ...who });
+    else await this.#app.client.join({ invite: team.invite, ...who });
     await this.#app.refresh();
     // Do not redirect if the user navigated in the meantime. The router learns of a click only after the URL does.
     if (window.location.hash === hash) this.#app.router.replace({ screen: 'keys' });

@@ -52,19 +52,19 @@ async function warningOf(call: ReturnType<Device['window']>, team: string): Prom
 async function lockedDevice(t: TestContext) {
   const device = await Device.start(t);
   await device.encrypt(PASSPHRASE);
-  const plain = await device.window()('addTeam', { name: 'Plain' });
+  const plain = await device.window()('addTeam', { name: 'Plain', encrypt: false });
   await device.stop();
   return { root: device.root, dataDir: device.dataDir, plainDir: plain.dataDir };
 }
 
-test('the commands warn of a service that cannot start, and of a plain team', TIMEOUT, async (t) => {
+test('the commands warn of a service that cannot start, and of a copy into a plain team', TIMEOUT, async (t) => {
   const device = await Device.start(t);
   const [call, { dataDir }] = [device.window(), device];
   await call('put', { bucket: 'b', key: 'k', value: 'text', encoding: 'utf8', contentType: 'text/plain' });
   await call('protectKey', { passphrase: PASSPHRASE });
   const { words } = await call('setDataEncryption', { enabled: true });
   assert.match((await command(dataDir, ['encrypt', 'on'], words)).stderr, /service.*RINGLEAF_PASSPHRASE_FILE/);
-  assert.match((await command(dataDir, ['teams', 'create', 'Mine'])).stderr, /not encrypted.*encrypt on --team/);
+  await command(dataDir, ['teams', 'create', 'Mine', '--encrypt', 'false']);
   assert.match((await command(dataDir, ['copy-to', 'Mine', 'b', 'k'])).stderr, /“Mine” isn’t encrypted/);
   const { id, dataDir: path } = (await call('teams', {})).teams[1] ?? assert.fail();
   assert.deepEqual((await call('dataEncryption', {})).staysPlain, [{ kind: 'team', path }]);

@@ -281,7 +281,7 @@ export const FEATURES: Readonly<Record<string, (use: Use) => Promise<void>>> = {
 
   async teams(use) {
     const { bucket, key } = await note(use);
-    const { id: team } = await use.call('addTeam', { name: 'Only me' });
+    const { id: team } = await use.call('addTeam', { name: 'Only me', encrypt: false });
     const { id } = await use.call('startTeamCopy', {
       team,
       bucket,

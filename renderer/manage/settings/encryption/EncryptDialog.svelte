@@ -12,10 +12,17 @@
   import { KeyProtection } from '../key-protection.svelte.ts';
   import KeyFields from '../KeyFields.svelte';
   import { t } from './messages.ts';
+  import { dismissOffer } from './offer.ts';
   import PlainList from './PlainList.svelte';
   import UnlockSheet from './UnlockSheet.svelte';
 
-  const { encryption, onClose }: { encryption: DataEncryption; onClose: () => void } = $props();
+  interface Props {
+    encryption: DataEncryption;
+    /** The name of a team that this member is about to create or join. The user may then decline. */
+    newTeam?: string;
+    onClose: () => void;
+  }
+  const { encryption, newTeam, onClose }: Props = $props();
 
   const app = getApp();
   const form = $props.id();
@@ -23,7 +30,7 @@
   const choices = $derived(
     protectionChoices(app.desktop.state?.keychain ?? null, true).filter(({ canChoose }) => canChoose),
   );
-  const team = $derived(app.teamTitle);
+  const team = $derived(newTeam ?? app.teamTitle);
   let step = $state<'about' | 'protect' | 'passphrase' | 'words' | 'confirm'>('about');
   let words = $state.raw<readonly string[]>([]);
   let typed = $state('');
@@ -61,6 +68,12 @@
     }
   }
 
+  async function decline(): Promise<void> {
+    await app.client.setDataEncryption({ enabled: false });
+    dismissOffer();
+    onClose();
+  }
+
   function onsubmit(event: SubmitEvent): void {
     event.preventDefault();
     if (obstacle === null && !isIncomplete) void stepping.run(advance);
@@ -75,7 +88,7 @@
 
 <ConfirmDialog
   title={t(`${step}Title`)}
-  description={step === 'about' ? t('aboutText', { team }) : t(`${step}Text`)}
+  description={step === 'about' ? t(newTeam === undefined ? 'aboutText' : 'newTeamText', { team }) : t(`${step}Text`)}
   label={t(step === 'confirm' ? 'encrypt' : 'next')}
   {step}
   {form}
@@ -109,6 +122,8 @@
       <Button data-autofocus onclick={() => window.print()}>{t('print')}</Button>
     {:else if step === 'confirm'}
       <Button onclick={() => void stepping.run(showWords)}>{t('back')}</Button>
+    {:else if step === 'about' && newTeam !== undefined}
+      <Button variant="ghost" onclick={() => void stepping.run(decline)}>{t('decline')}</Button>
     {/if}
   {/snippet}
 </ConfirmDialog>

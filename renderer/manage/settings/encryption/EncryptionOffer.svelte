@@ -1,32 +1,29 @@
 <script lang="ts">
-  /** Offers to encrypt this team, on a computer that encrypts another. */
+  /** Offers to encrypt this team, on a computer that encrypts another. A new team asks in `EncryptionStep` instead. */
   import { X } from '@lucide/svelte';
-  import { perTeam } from '../../../client/preconnect.ts';
-  import { windowStorage } from '../../../client/window-storage.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import Banner from '../../../ui/feedback/Banner.svelte';
   import Button from '../../../ui/controls/Button.svelte';
   import IconButton from '../../../ui/controls/IconButton.svelte';
   import EncryptDialog from './EncryptDialog.svelte';
   import { t } from './messages.ts';
+  import { dismissOffer, isOfferDismissed } from './offer.ts';
   import { encryptionQuery, pollObstacle } from './query.ts';
-
-  const DISMISSED = perTeam('ringleaf.encryption-offer-dismissed');
 
   const query = encryptionQuery(getApp());
   const encryption = $derived(query.value);
-  let isDismissed = $state(windowStorage.getItem(DISMISSED) !== null);
+  let isDismissed = $state(isOfferDismissed());
   let isAsking = $state(false);
 
   $effect(() => (isAsking ? pollObstacle(query) : undefined));
 
   function dismiss(): void {
     isDismissed = true;
-    windowStorage.setItem(DISMISSED, 'yes');
+    dismissOffer();
   }
 </script>
 
-{#if !isDismissed && encryption?.enabled === false && encryption.converting === null}
+{#if !isDismissed && encryption?.enabled === false && encryption.converting === null && !encryption.needsChoice}
   <Banner tone="warn" testid="encryption-offer">
     {t('offer')}
     {#snippet actions()}

@@ -15,6 +15,9 @@ export default {
     aboutTitle: 'Daten auf diesem Computer verschlüsseln',
     aboutText:
       'Ringleaf verschlüsselt die Notizen, Tabellen, Dateien und Entwürfe von „{ $team }“ samt Titeln. Danach arbeiten Sie wie gewohnt weiter.',
+    newTeamText:
+      'Ein anderes Team auf diesem Computer ist verschlüsselt, daher verschlüsselt Ringleaf auch „{ $team }“. Jedes Team hat eigene Entsperrwörter.',
+    decline: 'Nicht verschlüsseln',
     staysPlain: 'Was unverschlüsselt bleibt',
     plainOpened: 'Dateien, die Sie in anderen Programmen öffnen',
     plainExports: 'Exporte und Spiegelordner',

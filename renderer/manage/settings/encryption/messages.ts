@@ -12,6 +12,9 @@ export const t = translator('encryptionSwitch', {
   aboutTitle: 'Encrypt data on this computer',
   aboutText:
     'Ringleaf will encrypt the notes, tables, files and drafts in “{ $team }”, including their titles. You can keep working as usual afterwards.',
+  newTeamText:
+    'Another team on this computer is encrypted, so Ringleaf will encrypt “{ $team }” too. Each team has its own unlock words.',
+  decline: 'Don’t encrypt',
   staysPlain: 'What isn’t encrypted',
   plainOpened: 'Files you open in other apps',
   plainExports: 'Exports and mirrors',

@@ -87,6 +87,7 @@ function guestAt(end: PairingEnd, over: Partial<PairingGuestInit> = {}, inviter 
     },
     identity: () => ({}) as Identity,
     asker: () => ({ name: 'Workshop', person: 'Ben Ito' }),
+    assertCanJoin: async () => undefined,
     join: async (init) => {
       joined.push(init);
       return { teamId: 't', name: 'Orchard', partitions: 8 };
