@@ -5,6 +5,7 @@ import { existsSync, readdirSync, readFileSync, renameSync, writeFileSync } from
 import { dirname, join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import type { Params } from '../../main/contract/index.ts';
+import { deletePlainSets } from '../../main/exchange/backup/daily/plain-sets.ts';
 import { TIMEOUT } from '../patience.ts';
 import { findPlainText } from '../plain-text.ts';
 import { type Device, formTeam } from './virtual-team.ts';
@@ -74,12 +75,19 @@ test('a plain set is deleted only on request, and only beside an intact encrypte
   assert.deepEqual((await ada.call('backups', {})).plainSets, [set]);
   assert.equal((await summary(ada))?.question, 'plainSets');
 
-  for (const path of [file, join(dirname(file), 'key.age')]) {
+  const contents = readdirSync(join(dirname(file), 'contents'), { recursive: true, withFileTypes: true });
+  const part = contents.find((entry) => entry.isFile()) ?? assert.fail('the photo has no part');
+  for (const path of [file, join(dirname(file), 'key.age'), join(part.parentPath, part.name)]) {
     const bytes = readFileSync(path);
     writeFileSync(path, bytes.subarray(1));
     await assert.rejects(deletePlain(), /nothing was deleted/);
     writeFileSync(path, bytes);
   }
+  const settings = JSON.parse(readFileSync(join(ada.dataDir, 'backups.json'), 'utf8'));
+  await assert.rejects(
+    deletePlainSets({ ...settings, last: { ...settings.last, withoutContents: 1 } }, t.signal),
+    /lacks the contents of some files/,
+  );
   assert.equal(findPlainText(set, [SECRET]).length, 2);
   writeFileSync(join(set, 'Read me.txt'), '');
   assert.equal((await deletePlain()).plainSets, undefined);

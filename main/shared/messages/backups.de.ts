@@ -13,6 +13,8 @@ export default {
     noPlainSets: 'Es gibt keine unverschlüsselten Sicherungen, die durch eine verschlüsselte ersetzt wurden.',
     plainMissing:
       'Die unverschlüsselten Sicherungen in { $dir } wurden nicht gefunden. Schließen Sie das Laufwerk an und versuchen Sie es erneut.',
+    encryptedLacksFiles:
+      'Der letzten verschlüsselten Sicherung fehlt der Inhalt einiger Dateien, daher wurde nichts gelöscht. Sichern Sie erneut, wenn die Geräte mit diesen Dateien online sind.',
     encryptedMissing:
       'Die letzte verschlüsselte Sicherung in { $dir } fehlt oder ist beschädigt, daher wurde nichts gelöscht. Sichern Sie zuerst erneut.',
     restoring: 'Eine Sicherung wird gerade wiederhergestellt. Versuchen Sie es danach erneut.',

@@ -9,6 +9,8 @@ export const t = translator('daily-backups', {
     'This device is encrypted, so its backups need a passphrase. Set one with --encrypt true ("passphrase" over HTTP), or choose unencrypted backups with --encrypt false ("passphrase": null).',
   noPlainSets: 'There are no unencrypted backups that an encrypted backup has replaced.',
   plainMissing: 'Couldn’t find the unencrypted backups in { $dir }. Connect the drive and try again.',
+  encryptedLacksFiles:
+    'The last encrypted backup lacks the contents of some files, so nothing was deleted. Back up again while the devices that have them are online.',
   encryptedMissing:
     'The last encrypted backup in { $dir } is missing or damaged, so nothing was deleted. Back up again first.',
   restoring: 'A backup is being restored. Try again when that has finished.',

@@ -10,6 +10,7 @@ import { BACKUP_KEY_FILE, plainSetName } from './layout.ts';
 import { explained } from './run.ts';
 import { loadSetCipher } from './set-cipher.ts';
 import type { BackupSettings } from './settings.ts';
+import { readBackupLines, readPart } from './stored-parts.ts';
 
 /**
  * Returns `plainSets` after an encrypted backup. The first one adds the plain set beside it, and later ones drop that
@@ -24,12 +25,13 @@ export async function findPlainSets({ dir, owner, last, plainSets }: BackupSetti
 
 /**
  * Deletes `plainSets`, and returns the error of each set that remains.
- * @throws ApiError `NOT_FOUND` unless the last encrypted backup and its key file are intact.
+ * @throws ApiError `NOT_FOUND` unless the last encrypted backup is intact, with its key file and all files' contents.
  */
 export async function deletePlainSets(
   settings: BackupSettings,
   signal: AbortSignal,
 ): Promise<ReadonlyMap<string, unknown>> {
+  if (settings.last?.withoutContents !== undefined) throw new ApiError('NOT_FOUND', t.phrase('encryptedLacksFiles'));
   if (!(await isLastIntact(settings, signal).catch(() => false)))
     throw new ApiError('NOT_FOUND', t.phrase('encryptedMissing', { dir: settings.dir }));
   const failed = new Map<string, unknown>();
@@ -49,9 +51,13 @@ async function deleteOwnSet(set: string, { dir, owner }: BackupSettings, signal:
 
 async function isLastIntact({ dir, set, key, last }: BackupSettings, signal: AbortSignal): Promise<boolean> {
   const stored = (await listStoredBackups(join(dir, set))).find(({ file }) => file === last?.file);
-  return (
-    stored !== undefined &&
-    stored.receipt?.sha256 === (await hashOfFile(stored.file, signal)) &&
-    key?.file === (await readFile(join(dir, set, BACKUP_KEY_FILE), 'base64'))
-  );
+  if (stored === undefined || stored.receipt?.sha256 !== (await hashOfFile(stored.file, signal))) return false;
+  if (key?.file !== (await readFile(join(dir, set, BACKUP_KEY_FILE), 'base64'))) return false;
+  const cipher = await loadSetCipher(key.identity);
+  for await (const { hashes } of readBackupLines(stored.file, cipher))
+    for (const hash of hashes) {
+      signal.throwIfAborted();
+      if ((await readPart(join(dir, set), cipher, hash)) === undefined) return false;
+    }
+  return true;
 }
