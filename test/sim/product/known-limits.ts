@@ -105,6 +105,16 @@ const WRONG_FOLDERS: Limits = {
 };
 
 const REPLACED_RECORDS: Limits = {
+  'erased-and-undone-twice': {
+    description:
+      'A record is at two keys if two people, apart, each move it to another team, erase it and undo that, and another record has taken its key for one of them.',
+    replay: {
+      law: 'once',
+      seed: 635,
+      steps:
+        '1 cleo create shop/N1.json; 7 eve separate dan; 12 cleo move-and-erase t1; 17 cleo reuse-title shop/N1.json; 26 dan take t1; 30 cleo undo 12; 32 dan move-and-erase t1; 37 dan undo 32',
+    },
+  },
   'link-stays-with-successor': {
     description: 'A link can stay with the record that replaced its target, although the target was undeleted.',
   },
