@@ -11,6 +11,9 @@ const WAIT_MAX_MS = 5 * 60_000;
 /** Git has this file while it changes its working tree. */
 const GIT_LOCK = `${GIT_FOLDER}/index.lock`;
 
+/** Stands for the files in the root and in new top-level folders, whose copy may reach any folder. */
+const ROOT = '';
+
 /** New files that have changed in close succession. */
 interface Run {
   readonly beganMs: number;
@@ -25,7 +28,10 @@ export class Arrivals {
   #firstMs = new Map<string, number>();
   /** When each `.git` and each lock was first seen, by path. A `.git` of the first scan has no `id`. */
   readonly #signs = new Map<string, { readonly sinceMs: number; readonly id?: string }>();
-  #run = newRun(-Infinity);
+  /** The latest run in `ROOT`, and in each top-level folder that already syncs. */
+  readonly #runs = new Map<string, Run>();
+  /** Those folders in this pass. */
+  #syncedFolders: ReadonlySet<string> | undefined;
   /** The end of the first scan. What that scan has found was there before. */
   #startedMs: number | undefined;
   #passMs = 0;
@@ -46,9 +52,10 @@ export class Arrivals {
     const { tree, ledger, clock } = this.#space;
     this.#passMs = passMs;
     this.#due.clear();
+    this.#syncedFolders = undefined;
     if (this.#startedMs === undefined) {
       for (const path of tree.git.repositories) this.#signs.set(path, { sinceMs: -Infinity });
-      this.#run = newRun(-Infinity);
+      this.#runs.clear();
     }
     const startedMs = (this.#startedMs ??= clock.nowMs());
     const firstMs = new Map<string, number>();
@@ -56,19 +63,24 @@ export class Arrivals {
       if (kind !== 'file' || ledger.at(path) !== undefined || tree.rules.isTemporary(path)) continue;
       const first = this.#firstMs.get(path) ?? sinceMs;
       firstMs.set(path, first);
-      if (sinceMs >= first + WAIT_MAX_MS || sinceMs <= this.#run.lastMs - SETTLE_MS) continue;
+      const area = this.#areaOf(path);
+      const latest = this.#runs.get(area) ?? newRun(-Infinity);
+      if (sinceMs >= first + WAIT_MAX_MS || sinceMs <= latest.lastMs - SETTLE_MS) continue;
       // A scan takes time, but the files that the first one finds have not arrived one after another.
       const atMs = Math.max(sinceMs, startedMs);
-      if (atMs >= this.#quietMs) this.#run = newRun(atMs);
-      this.#run.lastMs = Math.max(this.#run.lastMs, atMs);
-      this.#run.files.add(path);
+      const run = atMs >= quietMs(latest) ? newRun(atMs) : latest;
+      run.lastMs = Math.max(run.lastMs, atMs);
+      run.files.add(path);
+      this.#runs.set(area, run);
     }
     this.#firstMs = firstMs;
   }
 
   /** Returns the time at which to ask again, or `undefined` if the new file may be shared. */
   async holdsUntil(path: string, key: string, { sinceMs }: Found): Promise<number | undefined> {
-    const times = [sinceMs + SETTLE_MS, this.#quietMs];
+    const times = [sinceMs + SETTLE_MS];
+    const own = this.#areaOf(path);
+    for (const [area, run] of this.#runs) if (own === ROOT || area === ROOT || area === own) times.push(quietMs(run));
     const folders = prefixesOf(path);
     for (const folder of folders) {
       if (!this.#due.has(folder)) this.#due.set(folder, await this.#dueIn(folder));
@@ -79,10 +91,9 @@ export class Arrivals {
     return this.#passMs < dueMs ? dueMs : undefined;
   }
 
-  /** The time from which the run of new files is over. The longer a copy has taken, the longer it may stall. */
-  get #quietMs(): number {
-    const { beganMs, lastMs, files } = this.#run;
-    return lastMs + Math.max(SETTLE_MS, files.size > 1 ? Math.min(lastMs - beganMs, SLOW_SETTLE_MS.mirror) : 0);
+  #areaOf(path: string): string {
+    this.#syncedFolders ??= new Set(this.#space.ledger.entries.map((entry) => topFolderOf(entry.path)));
+    return this.#syncedFolders.has(topFolderOf(path)) ? topFolderOf(path) : ROOT;
   }
 
   async #dueIn(prefix: string): Promise<number> {
@@ -137,4 +148,13 @@ export class Arrivals {
 
 function newRun(atMs: number): Run {
   return { beganMs: atMs, lastMs: atMs, files: new Set() };
+}
+
+/** The time from which a run is over. The longer a copy has taken, the longer it may stall. */
+function quietMs({ beganMs, lastMs, files }: Run): number {
+  return lastMs + Math.max(SETTLE_MS, files.size > 1 ? Math.min(lastMs - beganMs, SLOW_SETTLE_MS.mirror) : 0);
+}
+
+function topFolderOf(path: string): string {
+  return path.slice(0, path.indexOf('/') + 1);
 }

@@ -216,6 +216,17 @@ test('the files of a copy wait for its end, while other saves sync', async () =>
   assert.deepEqual(await shared(mirrored), ['app/film', 'old.md']);
 });
 
+test('a copy into one existing folder holds no new file of another', async () => {
+  const mirrored = await running();
+  await save(mirrored, 'notes/old.md', 'videos/old');
+  for (let part = 0; part < 10; part += 1) {
+    mirrored.disk.write('videos/film', `part ${part}`);
+    if (part === 2) mirrored.disk.write('notes/new.md', 'new');
+    await mirrored.run(500);
+  }
+  assert.deepEqual(Object.keys(await mirrored.keys()).sort(), ['notes/new.md', 'notes/old.md', 'old.md', 'videos/old']);
+});
+
 test('new files wait for a .gitignore that is being written or replaced', async () => {
   const mirrored = await checkout('*.log');
   const { disk } = mirrored;
