@@ -164,6 +164,21 @@ test('a mirror that was off pauses if its folder was moved and then deleted', TI
 });
 
 // @tier ci
+test('the deletion of a moved folder leaves a new mirror of its former name running', TIMEOUT, async (t) => {
+  const { team, ada, ben } = await setUp(t);
+  await ben.call('stopMirror', { bucket });
+  await ada.call('move', { from: { bucket, key: '' }, to: { bucket: 'archive', key: '' }, folder: true });
+  await team.pass(10_000);
+  const dir = join(team.dir, 'new-disk');
+  mkdirSync(dir);
+  await ben.call('startMirror', { bucket, dir });
+  const { id } = await ada.call('startDeletion', { items: [{ bucket: 'archive', key: '', folder: true }] });
+  await ada.call('awaitJob', { id });
+  await team.pass(30_000);
+  assert.equal((await ben.call('mirrors', {})).mirrors[0]?.state, 'synced');
+});
+
+// @tier ci
 test('the removal of an empty folder pauses its mirror, and its undo resumes it', TIMEOUT, async (t) => {
   const { ada, ben, at, sync, remove, expect } = await setUp(t);
   await remove('sub/');

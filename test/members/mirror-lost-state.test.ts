@@ -76,8 +76,26 @@ test('a mirror with unreadable settings pauses, and can be stopped', TIMEOUT, as
   writeFileSync(at('a.md'), 'saved');
   await ben.start();
   await expectPause();
+  await assert.rejects(ben.call('answerMirror', { bucket, answer: 'delete' }), { code: 'CHANGED_MEANWHILE' });
   await ben.call('stopMirror', { bucket });
   await ben.stop();
   await ben.start();
   assert.deepEqual([await mirrors(), await ben.store.meta('mirror/')], [[], []]);
 });
+
+test(
+  'a mirror that has lost its state does not resume in a folder that another mirror has taken',
+  TIMEOUT,
+  async (t) => {
+    const { team, ada, ben, at, expectPause } = await setUp(t);
+    await ben.stop();
+    renameSync(join(ben.dataDir, 'store'), join(team.dir, 'lost-store'));
+    // Members of one process stand for the teams of one device.
+    mkdirSync(at('other'));
+    await ada.call('startMirror', { bucket: 'other', dir: at('other') });
+    writeFileSync(at('b.md'), 'saved');
+    await ben.start();
+    await expectPause();
+    await assert.rejects(ben.call('answerMirror', { bucket, answer: 'restore' }), /overlaps the mirror/);
+  },
+);

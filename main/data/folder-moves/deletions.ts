@@ -12,9 +12,17 @@ import { hashOfKey } from '../../base/formats/versions.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { removalVersionOf } from '../folders/made-folders.ts';
 import type { EntriesInit } from './entries.ts';
+import type { Marks } from './marks.ts';
 
 const FORMAT = 1;
-const RECORD = v.object({ version: v.literal(FORMAT), at: v.number() });
+const RECORD = v.object({
+  version: v.literal(FORMAT),
+  at: v.optional(v.number()),
+  /** The bucket was moved by this job, and then deleted at its new place. */
+  moved: v.optional(v.object({ job: v.string(), at: v.number() })),
+});
+
+type DeletionRecord = v.InferOutput<typeof RECORD>;
 
 /** A bucket's latest deletion. Both fields are absent if none is known. */
 export interface FolderDeletion {
@@ -35,25 +43,38 @@ export class FolderDeletions {
    * Call this after the bucket's keys were deleted.
    * @param newestMs The time of the newest deleted version, whose writer's clock may be ahead.
    */
-  async record(bucket: string, newestMs: number): Promise<void> {
+  record(bucket: string, newestMs: number): Promise<void> {
+    return this.#update(bucket, (at) => ({ at: Math.max(at, newestMs + 1) }));
+  }
+
+  /** Call this after the folder that `job` has moved the bucket to was deleted. */
+  recordAfterMove(bucket: string, job: string): Promise<void> {
+    return this.#update(bucket, (at) => ({ moved: { job, at } }));
+  }
+
+  async #update(bucket: string, change: (at: number) => Omit<DeletionRecord, 'version'>): Promise<void> {
     const { engine } = this.#init;
     const name = this.#nameOf(bucket);
     const keys = openKeys(engine);
     await setUp(engine, FOLDER_MOVES_BUCKET);
     await keys.inTurn(name, async () => {
       const { siblings, context } = await keys.read(name);
-      const at = Math.max(Math.floor(engine.clock.wallMs()), newestMs + 1, (timeIn(siblings[0]?.value) ?? 0) + 1);
-      const value = Buffer.from(JSON.stringify({ version: FORMAT, at }));
+      const earlier = parseRecord(siblings[0]?.value);
+      const at = Math.max(Math.floor(engine.clock.wallMs()), (timeOf(earlier, {}) ?? 0) + 1);
+      const value = Buffer.from(JSON.stringify({ ...earlier, version: FORMAT, ...change(at) }));
       await keys.write({ ...name, context, value, contentType: 'application/json' });
     });
   }
 
-  /** Reads only this device's store. */
-  async latest(bucket: string): Promise<FolderDeletion> {
+  /**
+   * Reads only this device's store.
+   * @param marks The moves that had left the bucket before the caller began to use it. Their deletions do not count.
+   */
+  async latest(bucket: string, marks: Marks = {}): Promise<FolderDeletion> {
     const { store, engine, team } = this.#init;
     const own = new OwnStore({ store, engine, partitions: team.partitions });
     const [stored] = (await own.readCurrentValues(this.#nameOf(bucket))) ?? [];
-    return { at: timeIn(stored?.value), removal: removalVersionOf(engine, bucket) };
+    return { at: timeOf(parseRecord(stored?.value), marks), removal: removalVersionOf(engine, bucket) };
   }
 
   /** Calls the handler when a record of the bucket arrives. */
@@ -69,6 +90,11 @@ export class FolderDeletions {
   }
 }
 
-function timeIn(value: Uint8Array | undefined): number | undefined {
-  return value && parseJsonOrNull(RECORD, Buffer.from(value).toString())?.at;
+function parseRecord(value: Uint8Array | undefined): DeletionRecord | undefined {
+  return (value && parseJsonOrNull(RECORD, Buffer.from(value).toString())) ?? undefined;
+}
+
+function timeOf(record: DeletionRecord | undefined, marks: Marks): number | undefined {
+  const { at, moved } = record ?? {};
+  return moved === undefined || Object.hasOwn(marks, moved.job) ? at : Math.max(at ?? 0, moved.at);
 }

@@ -164,7 +164,7 @@ export class FolderMoves {
       if (isEnded || !folders.some((folder) => folderContainsKey(folder, now))) continue;
       // A mirror that has not followed the move stays at its source, and must pause there.
       if (from.key === '' && (await hasNoLiveKeys(this.#init.engine, from.bucket)))
-        await this.deletions.record(from.bucket, 0);
+        await this.deletions.recordAfterMove(from.bucket, job);
       await this.#entries.end(id);
     }
   }

@@ -29,7 +29,7 @@ export class DeletedFolder {
   /** Passes the new state to `save` if it differs from the ledger's. */
   async update(save: (state: DeletionState) => Promise<void>): Promise<void> {
     const { bucket, team, ledger } = this.#space;
-    const deletion = await team.latestDeletion(bucket);
+    const deletion = await team.latestDeletion(bucket, ledger.settings.marks);
     if (JSON.stringify(deletion) === this.#listedFor) return;
     this.#listedFor = JSON.stringify(deletion);
     try {

@@ -113,10 +113,12 @@ export class Mirrors {
     return { bucket, dir, state: 'paused', files: 0, conflicts: 0, problems: [], problemCount: 0 };
   }
 
-  /** @throws ApiError `NOT_FOUND`, or `CHANGED_MEANWHILE` if the mirror has no question. */
+  /** @throws ApiError `NOT_FOUND`, `BAD_REQUEST`, or `CHANGED_MEANWHILE` if the mirror has no question. */
   async answer(bucket: string, answer: MirrorAnswer): Promise<Mirror> {
     await this.#resumed;
     const runner = this.#find(bucket);
+    // Another team may have taken the folder while this device was not a member of this one.
+    if (runner.settings.isReset === 'paused') await this.#requireApart(bucket, runner.settings.dir);
     await runner.answer(answer);
     return runner.info;
   }
@@ -160,7 +162,7 @@ export class Mirrors {
       const isRefused = to.bucket !== bucket && (isTaken || engine.bucketSettings(to.bucket).resolution === 'lww');
       if (next !== undefined || to.key !== '' || isRefused) continue;
       const moved = { ...settings, bucket: to.bucket, marks };
-      if (to.bucket !== bucket) moved.settledDeletion = await folderMoves.deletions.latest(to.bucket);
+      if (to.bucket !== bucket) moved.settledDeletion = await folderMoves.deletions.latest(to.bucket, marks);
       if (rules.length > 0) await (await import('./runner.ts')).moveLedger(this.#init, settings, moved);
       await this.#run(moved, bucket);
       await this.#list.update();
@@ -209,21 +211,27 @@ export class Mirrors {
   }
 
   async #requireUsable(bucket: string, dir: string): Promise<void> {
-    const { engine, dataDir } = this.#init;
+    const { engine } = this.#init;
     const other = this.#bucketSettings(bucket);
     if (other !== undefined) throw new ApiError('BAD_REQUEST', t.phrase('hasOther', { bucket, dir: other.dir }));
-    const roots = (await Promise.all([...ofAllTeams].map((mirrors) => mirrors.list()))).flat().map((one) => one.dir);
-    await requireApart(dir, dataDir, roots);
+    await this.#requireApart(bucket, dir);
     if (engine.bucketSettings(bucket).resolution === 'lww')
       throw new ApiError('BAD_REQUEST', t.phrase('lastWriterWins', { bucket }));
+  }
+
+  async #requireApart(bucket: string, dir: string): Promise<void> {
+    const roots: string[] = [];
+    for (const mirrors of ofAllTeams)
+      for (const one of await mirrors.list()) if (mirrors !== this || one.bucket !== bucket) roots.push(one.dir);
+    await requireApart(dir, this.#init.dataDir, roots);
   }
 
   /** The mirror follows none of the moves and deletions that are known now. */
   async #begin(given: MirrorSettings): Promise<Runner> {
     const { store, folderMoves } = this.#init;
     const { bucket } = given;
-    const settledDeletion = await folderMoves.deletions.latest(bucket);
-    const settings = { ...given, settledDeletion, marks: folderMoves.routes.marksAt({ bucket, key: '' }) };
+    const marks = folderMoves.routes.marksAt({ bucket, key: '' });
+    const settings = { ...given, marks, settledDeletion: await folderMoves.deletions.latest(bucket, marks) };
     await savedSettings(store).put(settings.id, settings);
     return this.#run(settings);
   }

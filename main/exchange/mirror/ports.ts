@@ -98,7 +98,7 @@ export interface Team {
   /** Records that a folder itself has gone, after its keys. Returns false if the call must be repeated. */
   recordFolderRemoval(folder: KeyName): Promise<boolean>;
   /** The latest deletion of a whole bucket that this device knows. */
-  latestDeletion(bucket: string): Promise<FolderDeletion>;
+  latestDeletion(bucket: string, marks: Marks | undefined): Promise<FolderDeletion>;
   /** Whether a key has left because this folder, or one above it, was moved or deleted. */
   wentWithFolder(folder: KeyName, departure: Departure): Promise<boolean>;
   /** The name of a member's user or device. */

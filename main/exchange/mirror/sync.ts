@@ -345,7 +345,8 @@ export class Sync {
     const dropped: Change[] = [];
     let { marker, generation } = ledger.settings;
     const isOtherFolder = !(await this.#isOwnFolder());
-    if (isOtherFolder !== (reason === 'folder-missing'))
+    const isBlindDeletion = answer === 'delete' && ledger.settings.isReset === 'paused';
+    if (isBlindDeletion || isOtherFolder !== (reason === 'folder-missing'))
       throw new ApiError('CHANGED_MEANWHILE', t.phrase('noQuestion'));
     if (answer === 'restore') await undeleteRecent(space);
     // With the old marker, the old disk could return and pass its outdated files off as saves.

@@ -46,7 +46,7 @@ export function createMirrorTeam(services: MirrorServices, signal: AbortSignal):
       return moved ?? [];
     },
     recordFolderRemoval: async (folder) => isReader(engine) || folderMoves.removals.record(folder),
-    latestDeletion: (bucket) => folderMoves.deletions.latest(bucket),
+    latestDeletion: (bucket, marks) => folderMoves.deletions.latest(bucket, marks),
     async wentWithFolder(folder, { key, marks, tombstones }) {
       // A forwarded key leaves after the job has recorded the removal.
       const { rules } = folderMoves.routes.ofKey({ ...folder, key }, marks);

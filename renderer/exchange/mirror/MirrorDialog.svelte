@@ -96,7 +96,7 @@
               <Button variant="primary" busy={busy === 'restore'} onclick={() => answer('restore')}>
                 {t(question.files > 0 ? 'restore' : 'resume')}
               </Button>
-              {#if question.files > 0 && !app.isReader}
+              {#if question.files > 0 && question.reason !== 'reset' && !app.isReader}
                 <Button variant="danger" busy={busy === 'delete'} onclick={() => answer('delete')}>
                   {t('delete')}
                 </Button>
