@@ -15,6 +15,8 @@ export interface PairingGuestInit {
   readonly asker: () => JoinerNames;
   /** Rejects if `join` would, so that no host admits this device in vain. */
   readonly assertCanJoin: () => Promise<void>;
+  /** Called when a pairing fails or is cancelled. */
+  readonly onFailure: () => void;
   readonly join: (init: { readonly invite: string; readonly person?: string | null }) => Promise<TeamInfo>;
   /** Whether mDNS is enabled. */
   readonly mdns: boolean;
@@ -66,7 +68,10 @@ export class PairingGuest {
   async ask(id: string, person: string | null | undefined, confirms = false): Promise<NeighboursInfo> {
     await this.#init.assertCanJoin();
     const neighbour = this.#search?.all.find(({ member }) => member === id);
-    if (neighbour === undefined) throw new ApiError('NOT_FOUND', t.phrase('hostNotFound'));
+    if (neighbour === undefined) {
+      this.#init.onFailure();
+      throw new ApiError('NOT_FOUND', t.phrase('hostNotFound'));
+    }
     this.stopAsking();
     this.#stopping = new AbortController();
     const { signal } = this.#stopping;
@@ -102,6 +107,7 @@ export class PairingGuest {
         resolve();
       },
       (error: unknown) => {
+        this.#init.onFailure();
         if (!(error instanceof ApiError) && !signal.aborted)
           this.#scope.log('warn', 'A neighbour was asked in vain.', { err: error });
         const phrase = error instanceof ApiError ? error.phrase : t.phrase('pairingFailed');

@@ -101,9 +101,8 @@ export class EncryptionSwitch {
     if (await this.#needsChoice()) throw new ApiError('BAD_REQUEST', t.phrase('memberNeedsChoice'));
   }
 
-  /** Like `requireChoice`, and uses up a decline, which after a failed attempt would apply to another team. */
-  async takeChoice(): Promise<void> {
-    await this.requireChoice();
+  /** A decline counts for one attempt to create or join a team. After a failed one, it would apply to another team. */
+  forgetDecline(): void {
     this.#isDeclined = false;
   }
 

@@ -190,6 +190,7 @@ class LocalBackend implements MemberBackend {
       identity: () => localState.identity,
       asker: () => ({ name: names.current.name, person: names.current.person ?? '' }),
       assertCanJoin: () => this.encryption.requireChoice(),
+      onFailure: () => this.encryption.forgetDecline(),
       join: (invitation) => this.join(invitation),
     });
     this.#entering = new Entering({
@@ -427,7 +428,8 @@ class LocalBackend implements MemberBackend {
     this.gate.check();
     this.#entries += 1;
     try {
-      await this.encryption.takeChoice();
+      await this.encryption.requireChoice();
+      this.encryption.forgetDecline();
       return infoOf(await enter());
     } finally {
       this.#entries -= 1;

@@ -7,7 +7,7 @@ export default {
     teamNeedsChoice:
       'Wählen Sie, ob das neue Team auf diesem Gerät verschlüsselt wird. Verschlüsseln Sie es mit --encrypt true (über HTTP: ein Mitglied ohne Namen und Einladung hinzufügen, es verschlüsseln und diese Anfrage wiederholen), oder lassen Sie es mit --encrypt false ("encrypt": false) unverschlüsselt.',
     memberNeedsChoice:
-      'Ein anderes Team auf diesem Gerät ist verschlüsselt. Führen Sie für dieses Team zuerst "ringleaf encrypt on" aus, um es ebenfalls zu verschlüsseln, oder "ringleaf encrypt off", um es unverschlüsselt zu lassen. Über HTTP verwenden Sie PUT /v1/data-encryption.',
+      'Ein anderes Team auf diesem Gerät ist verschlüsselt. Führen Sie bei laufendem Mitglied "ringleaf encrypt on" aus, um es ebenfalls zu verschlüsseln, oder "ringleaf encrypt off", um es unverschlüsselt zu lassen. Erstellen Sie dann das Team, oder treten Sie ihm bei. Über HTTP verwenden Sie PUT /v1/data-encryption.',
     keyUnprotected: 'Schützen Sie zuerst den Geräteschlüssel mit einer Passphrase oder dem Schlüsselbund.',
     noSpace:
       'Der Speicherplatz reicht nicht für eine vorübergehende Kopie Ihrer Daten. Geben Sie { $megabytes } MB frei und versuchen Sie es erneut.',

@@ -6,7 +6,7 @@ export const t = translator('conversion', {
   teamNeedsChoice:
     'Choose whether to encrypt the new team on this device. To encrypt it, use --encrypt true (over HTTP: add a member without a name or invite, encrypt it, and repeat this request). To leave it unencrypted, use --encrypt false ("encrypt": false).',
   memberNeedsChoice:
-    'Another team on this device is encrypted. To encrypt this one too, run "ringleaf encrypt on" for it first. To leave it unencrypted, run "ringleaf encrypt off". Over HTTP, use PUT /v1/data-encryption.',
+    'Another team on this device is encrypted. While this member is running, use "ringleaf encrypt on" to encrypt it too, or "ringleaf encrypt off" to leave it unencrypted. Then create or join the team. Over HTTP, use PUT /v1/data-encryption.',
   keyUnprotected: 'Protect the device key with a passphrase or the keychain first.',
   noSpace: 'Not enough disk space for a temporary copy of your data. Free up { $megabytes } MB and try again.',
   jobRunning: 'An import, backup or other large job is running. Try again when it has finished.',

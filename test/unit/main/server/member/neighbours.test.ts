@@ -88,6 +88,7 @@ function guestAt(end: PairingEnd, over: Partial<PairingGuestInit> = {}, inviter 
     identity: () => ({}) as Identity,
     asker: () => ({ name: 'Workshop', person: 'Ben Ito' }),
     assertCanJoin: async () => undefined,
+    onFailure: () => undefined,
     join: async (init) => {
       joined.push(init);
       return { teamId: 't', name: 'Orchard', partitions: 8 };
@@ -110,6 +111,16 @@ test('an admitted device joins after showing the words long enough', async () =>
   assert.deepEqual(joined, [], 'the device must not join while the words are still shown');
   await clock.advance(1);
   assert.deepEqual(joined, [{ invite: 'link' }]);
+});
+
+test('a failed or cancelled pairing is reported, so that its choice of encryption ends with it', async (t) => {
+  const onFailure = t.mock.fn();
+  const { pairingGuest, joined, clock } = guestAt(INVITED, { onFailure });
+  await assert.rejects(pairingGuest.ask('nobody', undefined), { code: 'NOT_FOUND' });
+  await pairingGuest.ask('anna', undefined);
+  pairingGuest.stopAsking();
+  await clock.advance(5_000);
+  assert.deepEqual([onFailure.mock.callCount(), joined], [2, []]);
 });
 
 test('a device that compares the words joins once both users confirm', async () => {
