@@ -309,3 +309,34 @@ test('an undo leaves a comment that was edited in the other team there', TIMEOUT
   assert.equal((await undo(moved)).kept, 1);
   assert.deepEqual([await textsAt(ada), (await textsAt(mine)).toSorted()], [['Why?'], ['Private', 'Why?']]);
 });
+
+// @tier ci, portable
+test('an undo does not tell who has resolved a thread in the other team', TIMEOUT, async (t) => {
+  const { ada, mine, move, undo } = await setUp(t);
+  const pay = { bucket, key: 'Pay' };
+  await save(ada, pay.key, 'text');
+  await ada.call('addComment', { ...pay, text: 'Why?' });
+  const moved = await move(pay.key);
+  const [{ record, id } = assert.fail()] = (await mine.call('comments', pay)).comments;
+  await mine.call('resolveComment', { record, id });
+  await undo(moved);
+  const { comments } = await ada.call('comments', pay);
+  assert.deepEqual(
+    comments.map(({ text, resolved }) => [text, resolved?.by]),
+    [['Why?', undefined]],
+  );
+});
+
+// @tier ci, portable
+test('the undo of a running move erases nothing', TIMEOUT, async (t) => {
+  const { team, ada, start, ended, stored } = await setUp(t);
+  await save(ada, 'Pay', 'old', 'new');
+  const { id } = await start({ keys: ['Pay'], dryRun: true }).then(ended);
+  const isDeleted = Promise.withResolvers<void>();
+  const stop = ada.member.backend.activeSession.engine.onKeyChange(bucket, () => isDeleted.resolve());
+  const undoing = isDeleted.promise.then(() => (stop(), ada.member.dispatch.call('undoJob', { id })));
+  await ada.call('runTeamCopy', { id });
+  await team.run(undoing);
+  assert.equal((await ended({ id })).state, 'undone');
+  assert.deepEqual([await contents(ada), await stored('Pay')], [{ Pay: 'new' }, ['new', 'old']]);
+});

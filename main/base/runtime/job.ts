@@ -95,6 +95,8 @@ export class Job<State extends JobProgress = JobProgress> {
   readonly files: DataFiles;
   /** The member was restarted since the job began, so its next steps may have been made already. */
   isResumed = false;
+  /** An undo has stopped the run, which should skip any last step that cannot be reverted. */
+  isStoppedForUndo = false;
   /** Monotonic time of the last report. */
   usedMs: number;
   readonly #init: JobInit<State>;
@@ -256,7 +258,10 @@ export class Job<State extends JobProgress = JobProgress> {
   async undo(): Promise<Job<State>> {
     const { kind, checkRoom } = this.#init;
     if (!this.#isSaved || kind.hasChanged === undefined) throw new ApiError('BAD_REQUEST', t.phrase('jobHasNoUndo'));
-    if (this.isRunning) await this.stop();
+    if (this.isRunning) {
+      this.isStoppedForUndo = true;
+      await this.stop();
+    }
     if (kind.startUndo !== undefined) return kind.startUndo(this);
     if (this.status === 'undoing' || (this.status === 'undone' && this.state.failed === 0)) return this;
     checkRoom();

@@ -201,7 +201,7 @@ async function write(ports: CopyPorts, job: CopyJob): Promise<void> {
 
 /** Also runs after a stop or a failure, for the records that were deleted until then. */
 async function eraseRemoved(ports: CopyPorts, job: CopyJob): Promise<void> {
-  if (job.state.erase !== true) return;
+  if (job.state.erase !== true || job.isStoppedForUndo) return;
   const { erased, failures } = await eraseMoved(await teamsOf(ports, job), job, job.signal);
   // A restart resets `removed`, and the run may have ended before it counted again.
   const removed = Math.max(job.state.removed, erased + failures.length);

@@ -41,7 +41,7 @@ const THREAD = v.object({
   sourceIds: v.array(v.string()),
   targetId: v.string(),
   comments: v.array(v.object({ record: v.string(), id: v.string() })),
-  /** The hashes of the texts that were moved. Jobs before format 4 have none. */
+  /** The hashes of the texts and thread states that were moved. Jobs before format 4 have none. */
   texts: v.exactOptional(v.array(v.string())),
 });
 type Thread = v.InferOutput<typeof THREAD>;
@@ -78,17 +78,20 @@ export class MovedComments {
     const target = this.#target;
     if (!hasComments(engine)) return;
     const sourceIds = [...((await new Ids(engine).identify(from))?.ids ?? [])];
-    const contents = (await readThreads(engine, sourceIds)).comments;
-    const comments = contents.map(({ record, id }) => ({ record, id }));
+    const comments = (await readThreads(engine, sourceIds)).comments.map(({ record, id }) => ({ record, id }));
     if (comments.length === 0) return;
     const ids = new Ids(target.engine);
     const targetId = await ids.findOrIssueId(to);
     if (targetId === null) throw new ApiError('CHANGED_MEANWHILE', t.phrase('changed'));
     await ids.pin(targetId, to);
     await setUp(target.engine, COMMENTS_BUCKET);
-    for (const id of await withParts(engine, sourceIds, comments))
-      await merge(target, { record: targetId, id }, await readCommentCopies(engine, sourceIds, id));
-    this.#threads.set(keyId(from), { ...from, sourceIds, targetId, comments, texts: contents.flatMap(hashesOf) });
+    const texts: string[] = [];
+    for (const id of await withParts(engine, sourceIds, comments)) {
+      const copies = await readCommentCopies(engine, sourceIds, id);
+      texts.push(...hashesOfCopies(copies));
+      await merge(target, { record: targetId, id }, copies);
+    }
+    this.#threads.set(keyId(from), { ...from, sourceIds, targetId, comments, texts });
     this.#changes += 1;
   }
 
@@ -106,9 +109,9 @@ export class MovedComments {
     for (const id of await withParts(this.#source.engine, thread.sourceIds, thread.comments)) {
       const copies = await readCommentCopies(this.#source.engine, thread.sourceIds, id);
       // The comment may have been edited since it was copied.
-      const edited = decodeComment(valuesOf(copies));
-      if (edited !== undefined && !wasMoved(thread, edited)) {
-        thread.texts?.push(...hashesOf(edited));
+      const hashes = hashesOfCopies(copies);
+      if (!wasMoved(thread, hashes)) {
+        thread.texts?.push(...hashes);
         this.#changes += 1;
         await this.save();
       }
@@ -124,8 +127,7 @@ export class MovedComments {
       const { sourceIds, targetId, comments } = thread;
       for (const id of await withParts(target, [targetId], comments)) {
         const copies = await readCommentCopies(target, [targetId], id);
-        const comment = decodeComment(valuesOf(copies));
-        if (comment !== undefined && !wasMoved(thread, comment)) continue;
+        if (!wasMoved(thread, hashesOfCopies(copies))) continue;
         const here = await readCommentCopies(source, sourceIds, id);
         const name = comments.find((one) => one.id === id) ?? here[0]?.name ?? comments[0];
         if (name && here.every(({ read }) => read.siblings.every((sibling) => writeKind(sibling) === 'depart')))
@@ -146,7 +148,7 @@ export class MovedComments {
     );
     const isAsMoved = (comment: CommentName & CommentContent): boolean => {
       const thread = threads.get(comment.id);
-      return thread !== undefined && wasMoved(thread, comment);
+      return thread !== undefined && wasMoved(thread, hashesOf(comment));
     };
     const created: KeyName[] = [];
     for await (const entry of new UndoJournal(imported).entries())
@@ -173,9 +175,17 @@ function hashesOf(comment: CommentContent): readonly string[] {
   return commentTextsOf(comment).map((text) => hashOfParts(text));
 }
 
-/** Whether the source has had each of the comment's texts. */
-function wasMoved({ texts }: Thread, comment: CommentContent): boolean {
-  return texts === undefined || hashesOf(comment).every((hash) => texts.includes(hash));
+/** The hashes of a comment's texts, or the hash of a link or state. */
+function hashesOfCopies(copies: readonly StoredComment[]): readonly string[] {
+  const comment = decodeComment(valuesOf(copies));
+  if (comment !== undefined) return hashesOf(comment);
+  const part = copies[0] && joinValues(commentKey(copies[0].name), valuesOf(copies));
+  return part === undefined ? [] : [hashOfParts(Buffer.from(part).toString())];
+}
+
+/** Whether the source has had each of these texts. */
+function wasMoved({ texts }: Thread, hashes: readonly string[]): boolean {
+  return texts === undefined || hashes.every((hash) => texts.includes(hash));
 }
 
 /** The ids of the comments, preceded by those of their states and links. */

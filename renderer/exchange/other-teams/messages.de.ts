@@ -70,7 +70,7 @@ export default {
     eraseQuestion: 'Was soll mit dem Original in „{ $team }“ geschehen?',
     erase: 'Endgültig löschen',
     eraseDetail:
-      'Dort kann es niemand mehr lesen. Sein Versionsverlauf fehlt dann in beiden Teams. Sicherungen bleiben unverändert.',
+      'Dort kann es niemand mehr lesen. Sein Versionsverlauf fehlt dann in beiden Teams, ebenso Kommentare, die dieses Gerät noch nicht hat. Sicherungen bleiben unverändert.',
     keep: 'Im Papierkorb behalten',
     keepDetail: 'Dort können alle das Original und seinen Versionsverlauf lesen, bis der Papierkorb geleert wird.',
     eraseMissing: 'Wählen Sie, was mit dem Original geschehen soll.',

@@ -68,7 +68,7 @@ export const t = translator('switcher', {
   eraseQuestion: 'What should happen to the original in “{ $team }”?',
   erase: 'Delete permanently',
   eraseDetail:
-    'No one can read it there any more. Its version history is then gone from both teams. Backups aren’t changed.',
+    'No one can read it there any more. Its version history is then gone from both teams, as are comments that haven’t synced to this device. Backups aren’t changed.',
   keep: 'Keep in the Trash',
   keepDetail: 'Everyone there can still read it and its version history until the Trash is emptied.',
   eraseMissing: 'Choose what should happen to the original.',
