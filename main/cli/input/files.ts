@@ -48,25 +48,27 @@ export async function openInputFile(file: string): Promise<ReadStream> {
  */
 export async function saveTo(file: string, source: Readable | Uint8Array): Promise<number> {
   const body = source instanceof Readable ? source : Readable.from([source]);
-  let sourceFailure: Error | undefined;
-  body.once('error', (error: Error) => (sourceFailure = error));
+  // `pipeline` passes the error of either stream to the other, so only the first to report it has failed.
+  let failure: { readonly stream: unknown; readonly error: Error } | undefined;
+  body.once('error', (error: Error) => (failure ??= { stream: body, error }));
   const target = await realpath(file).catch(() => file);
   const isFile = await stat(target).then(
     (found) => found.isFile(),
     () => true,
   );
   // The source may have failed during the awaits above.
-  if (body.destroyed && !body.readableEnded) throw sourceFailure ?? new Error('The transfer was interrupted.');
+  if (body.destroyed && !body.readableEnded) throw failure?.error ?? new Error('The transfer was interrupted.');
   // A random suffix keeps concurrent exports from sharing a temporary file.
   const written = isFile ? `${target}.${randomUUID().slice(0, 8)}.part` : target;
   const out = createWriteStream(written, { flush: isFile, flags: isFile ? 'wx' : 'w' });
+  out.once('error', (error: Error) => (failure ??= { stream: out, error }));
   try {
     await pipeline(body, out);
     if (isFile) await renameWithRetry(written, target);
     return out.bytesWritten;
   } catch (error) {
     if (isFile) await rm(written, { force: true });
-    throw error === sourceFailure ? error : new CliError(1, `couldn't write ${file}: ${causeOf(error)}`);
+    throw failure?.stream === body ? error : new CliError(1, `couldn't write ${file}: ${causeOf(error)}`);
   }
 }
 

@@ -38,3 +38,10 @@ test('concurrent exports to one file leave one complete export', async () => {
     await rm(dir, { recursive: true, force: true });
   }
 });
+
+test('a file that cannot be written is named, although its error also ends the source', async (t) => {
+  const dir = await mkdtemp(join(tmpdir(), 'ringleaf-files-'));
+  t.after(() => rm(dir, { recursive: true }));
+  const unfinished = new Readable({ read() {} });
+  await assert.rejects(saveTo(join(dir, 'missing', 'backup.jsonl'), unfinished), /couldn't write .*no such file/);
+});
