@@ -12,6 +12,7 @@ import {
   until,
   type RunningMember,
 } from '../harness/member-harness.ts';
+import { writeToAll } from '../harness/team-steps.ts';
 
 let dir: string;
 let members: RunningMember[] = [];
@@ -39,12 +40,12 @@ async function again(index: number): Promise<void> {
 }
 
 test('a write that exists only locally is reported until it is replicated', TIMEOUT, async () => {
-  const put = (key: string) =>
-    member(0).ask('PUT', `/v1/buckets/b/keys/${key}?w=any`, { headers: { 'content-type': 'text/plain' }, body: 'v' });
-  await put('first');
+  const value = { headers: { 'content-type': 'text/plain' }, body: 'v' };
+  // With `w=any`, a slow peer would get a hint for this write too.
+  await writeToAll(member(0), '/v1/buckets/b/keys/first', value);
   await until('both members have the write', async () => (await verdict()) === 'safe');
   await member(1).kill();
-  await put('second');
+  await member(0).ask('PUT', '/v1/buckets/b/keys/second?w=any', value);
   await until('the local-only write waits for the peer', async () => {
     const {
       closing: { verdict: said },
