@@ -337,8 +337,10 @@ class Run {
       await this.#setBase(file, { ...name, past: stored.past });
       return skipped;
     }
-    if (live.length > 1 && !isSibling) throw new ApiError('HAS_SIBLINGS', t.phrase('inConflict', { key: name.key }));
-    if (!isSibling) refuseLater(this.#options.job, read.siblings);
+    if (!isSibling) {
+      if (live.length > 1) throw new ApiError('HAS_SIBLINGS', t.phrase('inConflict', { key: name.key }));
+      refuseLater(this.#options.job, read.siblings);
+    }
     if (!isBroughtBack && this.#mustKeep(file, stored, base)) {
       if (this.#options.onConflict === 'keep') return 'superseded';
       throw new ApiError('KEY_EXISTS', t.phrase('differs'));
