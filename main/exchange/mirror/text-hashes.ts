@@ -1,5 +1,5 @@
 /** Reduces a text to hashes of its lines, words and white space, and compares them. */
-import { crc32 } from 'node:zlib';
+import { crc32 } from '../../../storage/index.ts';
 import { decodeText, markedCharset } from '../../shared/decode-text.ts';
 import { isTicked, unticked } from '../../shared/merge/outline.ts';
 import { hunks, type Hunk } from '../../shared/merge/text-diff.ts';
@@ -92,5 +92,5 @@ export function hashWords(source: string): Hashes {
 }
 
 function shortHash(text: string): string {
-  return crc32(text).toString(32);
+  return crc32(Buffer.from(text)).toString(32);
 }
