@@ -119,7 +119,7 @@ test('an encrypted data folder holds no word that any feature was given', TIMEOU
   await soon(async () => assert.ok((await call('localCopies', {})).keptBytes > 0, 'kept files survive offline'));
   await call('keepLocal', { bucket: `${STEM}plainoffline`, prefix: '', isKept: false });
 
-  await call('removeMember', { member: members[1]?.memberId ?? '' });
+  await call('removeMember', { member: members[1]?.memberId ?? '', force: true });
   await http('GET', '/readyz');
   await useFeatures('hidden', (_, workingCopy) =>
     assert.deepEqual(
