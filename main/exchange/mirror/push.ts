@@ -24,13 +24,14 @@ import { HISTORY_KEYS } from '../../base/engine/groups.ts';
 import { hashed, hashOfBytes, hashOfChunks } from '../../base/formats/content-hash.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { hasDeparted } from '../../data/moves/identity.ts';
+import { stillArriving } from '../../data/moves/ports.ts';
 import { marksWithoutBase } from '../../data/moves/write-marks.ts';
 import { isPairedType, typeOfSideFile } from './databases/side-files.ts';
 import type { Change, Entry } from './ledger.ts';
 import { findUse, withStaleLocks } from './locks.ts';
 import type { Stat } from './ports.ts';
 import { departedError } from './problems.ts';
-import { marksOfReturn, locateEntryRecord, movedEntry, stayingEntry, unlinked } from './records.ts';
+import { hasFileAtSource, marksOfReturn, locateEntryRecord, movedEntry, stayingEntry, unlinked } from './records.ts';
 import { isStaleSave } from './stale-saves.ts';
 import { encodePast, contentSizeAndType, fileMatchesVersion, isBehind, isVersion } from './versions.ts';
 import { hasUnseenAddition, mirrorFileOriginOf, pastOf, contextReplacedBySave, type Version } from './versions.ts';
@@ -193,6 +194,7 @@ async function prepare(space: Workspace, given: Entry, stat: Stat): Promise<Writ
   // As a new file, the save becomes a sibling. An empty hash means that the user has resolved a conflict.
   if (entry.hasReusedPath && entry.hash !== '') return prepare(space, { ...newEntry(path, key), contentType }, stat);
   const same = await siblingsHeldBy(space, file, read);
+  await requireJoinable(space, entry, same);
   if (hasUnknownBase(entry, hash, bytes, same)) return prepareSibling(space, entry, stat);
   const dropped = droppedBy(bucket, entry, same, read);
   if (read !== undefined && same[0] !== undefined && dropped.length === 0 && !isBehind(bucket, entry, read))
@@ -305,6 +307,14 @@ async function siblingsHeldBy({ bucket, disk }: Workspace, file: Entry, read?: R
     if (!hasUnseenAddition(bucket, file, version) && (await fileMatchesVersion(disk, file, version)))
       same.push(version);
   return same;
+}
+
+/**
+ * A new file must not join a record that another file still continues, because that file's save would replace its text.
+ * @throws ApiError until the other file has followed the record's move.
+ */
+async function requireJoinable(space: Workspace, { base }: Entry, same: readonly Version[]): Promise<void> {
+  for (const version of base === '' ? same : []) if (await hasFileAtSource(space, version)) throw stillArriving();
 }
 
 /** Looks for the file's record only if the key no longer has the file's version. */

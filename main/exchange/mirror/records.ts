@@ -2,7 +2,7 @@
 import { EMPTY_CONTEXT, type CausalContext, type ReadSibling } from '../../../p2p/index.ts';
 import { HISTORY_KEYS } from '../../base/engine/groups.ts';
 import { hashOfBytes } from '../../base/formats/content-hash.ts';
-import { hasDeparted, locate, type Located } from '../../data/moves/identity.ts';
+import { findMoveSource, hasAnyLeft, hasDeparted, locate, type Located } from '../../data/moves/identity.ts';
 import { contextOf } from '../../base/formats/versions.ts';
 import { afterMove, closingMarks } from '../../data/moves/write-marks.ts';
 import type { MovePorts } from '../../data/moves/ports.ts';
@@ -42,6 +42,15 @@ export async function movedEntry(
     found,
   );
   return moved && { ...unrelatedEntry(entry, moved.name.key), past: encodePast(moved.past) };
+}
+
+/** Whether a move has brought this version from a key whose file has yet to follow it. */
+export async function hasFileAtSource({ bucket, team, ledger }: Workspace, version: ReadSibling): Promise<boolean> {
+  const from = version.origin === 'moved' ? await findMoveSource(team.moves, version) : undefined;
+  const main = from?.bucket === bucket ? ledger.of(from.key).find(({ role }) => role === 'main') : undefined;
+  if (main === undefined) return false;
+  const read = await team.moves.keys.read({ bucket, key: main.key });
+  return hasAnyLeft(contextOf(read), contextReplacedBySave(bucket, main));
 }
 
 /** The entry of a file that takes its record's new key, and keeps its path until it is closed. */

@@ -63,6 +63,23 @@ test('a rename continues from where a teammate has moved and edited the record',
   assert.deepEqual([await mirrored.keys(), mirrored.disk.texts], [{ 'y/a.md': ['edited'] }, { 'y/a.md': 'edited' }]);
 });
 
+test('a file that is renamed and replaced keeps both texts if a teammate makes the same rename', async () => {
+  const mirrored = await withKeys(['draft.md']);
+  mirrored.disk.rename('draft.md', 'final.md');
+  mirrored.disk.write('draft.md', 'next');
+  await mirrored.team.finish(
+    moveKey(mirrored.ben, { bucket: BUCKET, key: 'draft.md' }, { bucket: BUCKET, key: 'final.md' }),
+  );
+  await mirrored.run(120_000);
+  assert.deepEqual(
+    Object.values(await mirrored.keys())
+      .flat()
+      .sort(),
+    ['draft.md', 'next'],
+  );
+  assert.deepEqual([Object.values(mirrored.disk.texts).sort(), mirrored.report.problems], [['draft.md', 'next'], []]);
+});
+
 test('a key that is named like the marker of backups does not stop the mirror', async () => {
   const mirrored = await withKeys([MARKER_FILE]);
   await mirrored.restart();
