@@ -120,7 +120,7 @@ test('a bucket reaches another team by file, after a preview', TIMEOUT, async ()
   await soon(async () =>
     assert.match(
       await page.getByTestId('import-faults').innerText(),
-      /Line 5\s+The line is not JSON[^]*Line 6\s+key is missing/,
+      /Line 5\s+The line is not JSON[^]*Line 6\s+Key is missing/,
     ),
   );
   await soon(async () =>
