@@ -6,4 +6,3 @@ export { readIntoBuffer, readTableFile, type ReadAt } from './tables/read-table.
 export { isPlainStore, keyCheckOf, mayNeedKey } from './key-check.ts';
 export { takeLock } from './base/folder-lock.ts';
 export { bytesToConvert, convertStore } from './convert-store.ts';
-export { crc32 } from './base/crc32.ts';

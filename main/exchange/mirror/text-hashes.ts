@@ -1,5 +1,4 @@
 /** Reduces a text to hashes of its lines, words and white space, and compares them. */
-import { crc32 } from '../../../storage/index.ts';
 import { decodeText, markedCharset } from '../../shared/decode-text.ts';
 import { isTicked, unticked } from '../../shared/merge/outline.ts';
 import { hunks, type Hunk } from '../../shared/merge/text-diff.ts';
@@ -91,6 +90,9 @@ export function hashWords(source: string): Hashes {
   return [shortHash(marker), ...words.map((word, at) => shortHash(`${words[at - 1] ?? ''}\n${word}`))];
 }
 
+/** 32-bit FNV-1a over UTF-16 code units. Node 20.11 has no `zlib.crc32`. */
 function shortHash(text: string): string {
-  return crc32(Buffer.from(text)).toString(32);
+  let hash = 0x811c9dc5;
+  for (let at = 0; at < text.length; at += 1) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
+  return (hash >>> 0).toString(32);
 }
