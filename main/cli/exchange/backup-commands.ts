@@ -7,7 +7,7 @@ import type { BackupState, Params } from '../../contract/index.ts';
 import { hiddenLine } from '../../base/device/passphrase.ts';
 import { warnOfAbsent } from '../output/absent.ts';
 import { CliError, type ExitCode } from '../exit-codes.ts';
-import { encryptOption } from '../input/encrypt-option.ts';
+import { booleanOption } from '../input/boolean-option.ts';
 import type { Invocation } from '../invocation.ts';
 import { show as printable, formatTerminalTable } from '../output/table.ts';
 
@@ -63,7 +63,8 @@ async function readBackupOptions(call: Invocation, dir: string | undefined): Pro
   const keep = call.option('keep');
   if (dir === '') throw new CliError(1, 'DIR is empty');
   if (keep !== undefined && !/^\d+$/.test(keep)) throw new CliError(1, '--keep must be a whole number');
-  const encrypt = encryptOption(call) ?? (dir === undefined ? undefined : await encryptsByDefault(call, resolve(dir)));
+  const encrypt =
+    booleanOption(call, 'encrypt') ?? (dir === undefined ? undefined : await encryptsByDefault(call, resolve(dir)));
   return {
     ...(dir !== undefined && { dir: resolve(dir) }),
     ...(keep !== undefined && { keep: Number(keep) }),

@@ -3,12 +3,12 @@ import { takePassphrase } from '../../base/device/passphrase.ts';
 import { standardInput } from '../../base/device/standard-input.ts';
 import type { LocalTeam, Params } from '../../contract/index.ts';
 import { CliError } from '../exit-codes.ts';
-import { encryptOption } from '../input/encrypt-option.ts';
+import { booleanOption } from '../input/boolean-option.ts';
 import { type Invocation, memberAt } from '../invocation.ts';
 import { switchOn } from './encrypt-command.ts';
 
 export async function addTeam(call: Invocation, params: Params<'addTeam'>): Promise<LocalTeam> {
-  const encrypt = encryptOption(call) ?? (await encryptsByDefault(call));
+  const encrypt = booleanOption(call, 'encrypt') ?? (await encryptsByDefault(call));
   if (encrypt === true) {
     // A mistyped invite fails before anybody writes down words.
     if (params.invite !== undefined) await call.api.readInvite({ invite: params.invite });

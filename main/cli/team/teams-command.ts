@@ -4,6 +4,7 @@ import type { LocalTeam, TeamCopy } from '../../contract/index.ts';
 import { askAtTerminal, askGiven, takePassphrase } from '../../base/device/passphrase.ts';
 import { CliError, exitCodeOf, failureCode, type ExitCode } from '../exit-codes.ts';
 import { followJobInTerminal, warnOfStaleLinks } from '../output/follow-job.ts';
+import { booleanOption } from '../input/boolean-option.ts';
 import type { Invocation } from '../invocation.ts';
 import { show as printable, showName, showState, formatTerminalTable } from '../output/table.ts';
 import { addTeam } from './add-team.ts';
@@ -106,9 +107,8 @@ async function start(call: Invocation, move: boolean): Promise<ExitCode> {
 
 /** @throws CliError (exit 1) without a choice. A dry run needs none. */
 async function chooseErase(call: Invocation): Promise<boolean> {
-  const given = call.option('erase');
-  if (given === 'true' || given === 'false') return given === 'true';
-  if (given !== undefined) throw new CliError(1, '--erase must be true or false');
+  const given = booleanOption(call, 'erase');
+  if (given !== undefined) return given;
   if (call.dryRun) return false;
   if (!standardInput().isTTY || !process.stderr.isTTY)
     throw new CliError(
