@@ -27,6 +27,8 @@ import type {
 } from '../../contract/index.ts';
 import { t } from '../../shared/messages/errors.ts';
 
+type Verdicts = Pick<Status, 'closing' | 'safety'>;
+
 export interface StatusSource extends EngineHost, Pick<Status, 'memberId' | 'name' | 'person' | 'version' | 'dataDir'> {
   readonly session: AccessSource['session'] & {
     readonly files: Files;
@@ -157,7 +159,7 @@ export function scrubFrom(engine: Pick<Engine, 'scrub'> | undefined): ScrubInfo 
   return { last: lastMs === undefined ? null : toIso(lastMs), records: looked, damaged: found, mended, refused };
 }
 
-function closingFrom(source: StatusSource): Pick<Status, 'closing' | 'safety'> {
+function closingFrom(source: StatusSource): Verdicts {
   const engine = source.engine();
   const counts = source.counts();
   const standing = source.membership()?.status;
@@ -186,19 +188,17 @@ function closingFrom(source: StatusSource): Pick<Status, 'closing' | 'safety'> {
   const { words, detail, phrases } = safety;
   const isMisleading = closing.isSafe && safety.verdict === 'one-copy';
   const worded = isMisleading ? { ...closing, words, detail, ...(phrases && { phrases }) } : closing;
-  return {
-    closing: withDeviceFiles(worded, source),
-    safety: { ...withDeviceFiles(safety, source), ...(isReceiving(source) && { isReceiving: true }) },
-  };
+  return withDeviceFiles({ closing: worded, safety }, source);
 }
 
-function isReceiving(source: StatusSource): boolean {
-  return source.engine() !== undefined && source.session.files.uploads.isReceiving;
-}
-
-function withDeviceFiles<T extends Status['safety']>(verdict: T, source: StatusSource): T {
+function withDeviceFiles({ closing, safety }: Verdicts, source: StatusSource): Verdicts {
   const { held, isStoring = false } = source.unstoredFiles();
-  return withFiles(verdict, held, isStoring || isReceiving(source));
+  const isReceiving = source.engine() !== undefined && source.session.files.uploads.isReceiving;
+  const isArriving = isStoring || isReceiving;
+  return {
+    closing: withFiles(closing, held, isArriving),
+    safety: { ...withFiles(safety, held, isArriving), ...(isReceiving && { isReceiving }) },
+  };
 }
 
 function placementFacts(
