@@ -120,7 +120,7 @@ export function quitAction(
   return { kind: 'show', words: waiting.words, detail: `${waiting.detail} ${t('quitDeadline', { limit })}` };
 }
 
-/** Of several teams, returns one that receives a file, delays every quit, or delays a quit with a user present. */
+/** Picks the team to wait for. In order: one with an upload, one that delays any quit, one that delays a user's quit. */
 export function mostPressing(teams: readonly Waiting[]): Waiting | null {
   const delaying = (visible: boolean): Waiting | undefined => teams.find((team) => !isDone({ visible }, team));
   return teams.find(({ isReceiving }) => isReceiving) ?? delaying(false) ?? delaying(true) ?? teams[0] ?? null;

@@ -168,7 +168,7 @@ export interface RemovedBy {
   readonly at: string;
 }
 
-/** Who removed this device, and when. */
+/** The author and time of this device's removal. */
 export interface OwnRemoval {
   readonly by: string;
   readonly byName: string;

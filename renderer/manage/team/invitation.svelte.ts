@@ -20,7 +20,7 @@ export class Invitation {
     this.#client = client;
   }
 
-  /** Who used the link on the screen, or `null` while it is open. */
+  /** The device that joined with the displayed link. `null` while the link is unused. */
   get used(): InviteInfo['used'] {
     return this.#all.find(({ inviteId }) => inviteId === this.made?.inviteId)?.used ?? null;
   }
