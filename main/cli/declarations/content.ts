@@ -264,10 +264,26 @@ For other encodings, use:
       defineCommand('export', {
         words: '[BUCKET]',
         does: 'Export a backup, plain files or a table',
-        options: ['bucket', 'format', 'view', 'titles', 'base', 'file', 'dir', 'reachable', 'from', 'unsynced'],
-        optionHelp: { file: 'Write to a file instead of standard output', bucket: 'Export only this bucket' },
+        options: [
+          'bucket',
+          'format',
+          'view',
+          'titles',
+          'base',
+          'file',
+          'dir',
+          'reachable',
+          'in-conflict',
+          'from',
+          'unsynced',
+        ],
+        optionHelp: {
+          file: 'Write to a file instead of standard output',
+          bucket: 'Export only this bucket',
+          'in-conflict': 'Accept a table with only the newest version of each row in conflict',
+        },
         more: `Writes a backup in JSON Lines unless you choose a --format. --file is replaced only if the export
-succeeds.
+succeeds. A table with rows in conflict is written, and the command exits with 3.
 
 Plain files open in other programs, such as Obsidian, and don't include comments. Without BUCKET,
 each bucket becomes a folder.

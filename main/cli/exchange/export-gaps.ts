@@ -1,11 +1,12 @@
-/** Fails an export that may be out of date or incomplete, unless `--reachable` accepts that. */
+/** Fails an export that may be out of date or incomplete, or lacks versions, unless an option accepts that. */
 import type { IncomingMessage } from 'node:http';
 import { Readable } from 'node:stream';
 import type { ApiErrorBody } from '../../contract/index.ts';
-import { CliError } from '../exit-codes.ts';
+import { CliError, type ExitCode } from '../exit-codes.ts';
 import type { Invocation } from '../invocation.ts';
 import { formatMemberNames } from '../output/absent.ts';
 import { type Marks, requireWhole } from '../output/gaps.ts';
+import { showName } from '../output/table.ts';
 
 export const USE_REACHABLE = 'use --reachable to export the available data and list what is missing';
 
@@ -29,6 +30,20 @@ export async function wholeBody(call: Invocation, answer: IncomingMessage): Prom
     await requireWhole(call, 'this export', { ...staleMarks(trailers), omitted });
   }
   return Readable.from(checked(), { objectMode: false });
+}
+
+/** Names the rows of which a table has only one version. Returns 3 for any, unless `--in-conflict` accepts them. */
+export function reportConflicts(call: Invocation, { headers }: IncomingMessage): ExitCode {
+  const count = Number(headers['x-in-conflict'] ?? 0);
+  if (count === 0) return 0;
+  const listed = headers['x-conflict-keys'];
+  const names = typeof listed === 'string' ? listed.split(',').map((key) => showName(decodeURIComponent(key))) : [];
+  if (names.length < count) names.push(`${count - names.length} more, which "ringleaf conflicts" lists`);
+  const rows = count === 1 ? '1 row has a conflict' : `${count} rows have conflicts`;
+  call.warn(`${rows}; only the newest version was exported: ${names.join(', ')}`);
+  if (call.has('in-conflict')) return 0;
+  call.warn('resolve the conflicts and export again, or use --in-conflict to accept the newest versions');
+  return 3;
 }
 
 export function staleMarks(fields: Readonly<Record<string, unknown>>): Marks {

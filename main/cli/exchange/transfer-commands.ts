@@ -7,7 +7,7 @@ import type { BackupDamage, FileImportReport, ImportReport, SheetReport } from '
 import { REPORTED_ROWS_MAX } from '../../exchange/sheets/sheet.ts';
 import { inAscii } from '../output/ascii-json.ts';
 import { warnOfAbsent } from '../output/absent.ts';
-import { explainRefusal, USE_REACHABLE, wholeBody } from './export-gaps.ts';
+import { explainRefusal, reportConflicts, USE_REACHABLE, wholeBody } from './export-gaps.ts';
 import { isDailyBackup, restoreParams } from './backup-commands.ts';
 import { requireBackupBucket } from './backup-of.ts';
 import { CliError, failureCode, type ExitCode } from '../exit-codes.ts';
@@ -51,7 +51,7 @@ const UNDO_LACKS = [
 
 export async function exportAll(call: Invocation): Promise<ExitCode> {
   const format = call.option('format');
-  for (const option of ['view', 'base'] as const)
+  for (const option of ['view', 'base', 'in-conflict'] as const)
     if (call.has(option) && ((format !== 'csv' && format !== 'xlsx') || call.has('from')))
       throw new CliError(1, `--${option} requires --format csv or xlsx; nothing was done`);
   if (call.option('from') !== undefined)
@@ -91,7 +91,7 @@ export async function exportAll(call: Invocation): Promise<ExitCode> {
   }
   await warnOfOther(call, bucket, file, bytes);
   warnOfContents(call, answer);
-  return 0;
+  return reportConflicts(call, answer);
 }
 
 /** @throws CliError if the options do not go together. */
@@ -125,11 +125,10 @@ async function warnOfOther(call: Invocation, bucket: string | undefined, file: s
 
 /** Call this after the body is read, when the trailers are available. */
 function warnOfContents(call: Invocation, answer: IncomingMessage): void {
-  const [leftOut, inConflict] = ['x-left-out', 'x-in-conflict'].map((name) => Number(answer.headers[name] ?? 0));
+  const leftOut = Number(answer.headers['x-left-out'] ?? 0);
   const withoutBase = Number(answer.headers['x-without-base'] ?? 0);
   if (answer.headers['x-stored-names'] === 'true') call.warn(USE_TITLES);
   if (leftOut) call.warn(`${leftOut} keys were skipped because they aren't records`);
-  if (inConflict) call.warn(`${inConflict} records have conflicts; the newest versions were exported`);
   warnOfFormulaRisks(call, Number(answer.headers['x-formula-risks'] ?? answer.trailers['x-formula-risks'] ?? 0));
   if (withoutBase) call.warn(`${withoutBase} rows are too large for a base; importing them may revert later changes`);
 }

@@ -66,6 +66,8 @@ export interface ExportPart {
   readonly withoutContents?: number;
   /** For a spreadsheet: the number of rows without a base. */
   readonly withoutBase?: number;
+  /** For a spreadsheet: the number of rows in conflict, of which it has one version each, and the first titles. */
+  readonly conflicts?: { readonly count: number; readonly titles: readonly string[] };
   /** For CSV, also in a zip: the number of cells that may run as formulas if the file is opened with another separator. */
   readonly formulaRisks?: number;
 }

@@ -14,6 +14,7 @@ import { isJsonType } from '../../shared/type-essence.ts';
 import { encodeValue } from '../../base/formats/values.ts';
 import { resolveRecordOrigin } from '../../data/moves/identity.ts';
 import { movePortsOf } from '../../data/moves/ports.ts';
+import { isDeletion } from '../../data/moves/moving/writes.ts';
 import { NoteWalk } from '../../data/moves/backups/note-walk.ts';
 import { withCounts } from '../../data/moves/reads.ts';
 import type { Engine } from '../../base/engine/engine.ts';
@@ -52,8 +53,8 @@ export interface ExportedTable {
   readonly rows: Rows;
   /** The number of keys that are not records, such as notes, files and lists. */
   readonly leftOut: number;
-  /** The number of records with several versions. The table has the newest version. */
-  readonly inConflict: number;
+  /** The keys of the records with several versions, one of which may be a deletion. The table has the newest value. */
+  readonly inConflict: readonly string[];
   /** With `base`: the number of rows whose base could not be written. */
   readonly withoutBase: number;
   /** Cells that need a bucket that `mayRead` refuses are empty, or hold a link's id. */
@@ -98,7 +99,7 @@ export async function exportTable(
   const columns = new Set<string>();
   let count = 0;
   const leftOut = new Set<string>();
-  let inConflict = 0;
+  const inConflict: string[] = [];
   let withoutBase = 0;
   let bytes = 0;
   const reach = openKeys(engine, { batched: true, fallback });
@@ -185,7 +186,7 @@ export async function exportTable(
       leftOut.add(key);
       continue;
     }
-    if (siblings.length > 1) inConflict += 1;
+    if (siblings.length > 1 || found.siblings.some(isDeletion)) inConflict.push(key);
     bytes += siblings.reduce((sum, { value }) => sum + (value?.length ?? 0), 0);
     const { json, fields } = record;
     for (const field of fields.keys()) if (isUndeclared(field)) columns.add(field);

@@ -3,7 +3,13 @@ import type { ExportPart } from '../../contract/index.ts';
 import { ChunkExport } from '../../base/engine/chunk-export.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import type { Export } from '../../base/engine/open-transfers.ts';
+import { readSchema } from '../../data/columns/schemas.ts';
 import { readTitle } from '../../data/folders/titles.ts';
+import { readRows } from '../../data/records/record-rows.ts';
+import { titleOfRow } from '../../shared/meaning/rows.ts';
+import { toTableRow } from '../../shared/table/rows.ts';
+
+const NAMED_CONFLICTS_MAX = 10;
 
 export interface SheetExportOptions {
   readonly bucket: string;
@@ -14,7 +20,7 @@ export interface SheetExportOptions {
 
 export function sheetExport(engine: Engine, { bucket, format, keys: only }: SheetExportOptions): Export {
   let keys = 0;
-  let warnings: Pick<ExportPart, 'maybeStale' | 'away' | 'withoutBase' | 'formulaRisks'> = {};
+  let warnings: Pick<ExportPart, 'maybeStale' | 'away' | 'withoutBase' | 'formulaRisks' | 'conflicts'> = {};
   async function* open(signal: AbortSignal): AsyncGenerator<Uint8Array, void> {
     // Loaded on first use, so that the member starts faster.
     const { countFormulaRisks, exportTable, withoutKeys, writeTable } = await import('./index.ts');
@@ -31,12 +37,16 @@ export function sheetExport(engine: Engine, { bucket, format, keys: only }: Shee
     });
     signal.throwIfAborted();
     const rows = await withoutKeys(table.rows);
-    const { withoutBase } = table;
+    const { withoutBase, inConflict } = table;
     const formulaRisks = format === 'csv' ? await countFormulaRisks(rows) : 0;
+    const { columns } = await readSchema(engine, bucket);
+    const named = await readRows(engine, bucket, inConflict.slice(0, NAMED_CONFLICTS_MAX));
+    const titles = named.map((row) => titleOfRow(row.key, columns, toTableRow(row)?.values ?? {}));
     warnings = {
       ...((away !== undefined || isMaybeStale === true) && { maybeStale: true, ...(away && { away }) }),
       ...(withoutBase > 0 && { withoutBase }),
       ...(formulaRisks > 0 && { formulaRisks }),
+      ...(inConflict.length > 0 && { conflicts: { count: inConflict.length, titles } }),
     };
     yield* writeTable(rows, format, (await readTitle(engine, bucket)).title);
   }

@@ -59,6 +59,7 @@
   const TITLES = {
     choose: 'exportTitle',
     exporting: 'exporting',
+    conflicts: 'exportAskTitle',
     saving: 'exported',
     done: 'exported',
     unsaved: 'notSaved',
@@ -115,9 +116,18 @@
       });
   }
 
-  /** Closes the dialog after a successful export, unless there is a warning. */
   async function saveTable(as: 'csv' | 'xlsx'): Promise<void> {
     await file.run(bucket, as, keys);
+    finishTable();
+  }
+
+  function showConflicts(): void {
+    app.overlays.close();
+    app.router.go({ screen: 'inbox' });
+  }
+
+  /** Closes the dialog after a successful export, unless there is a warning. */
+  function finishTable(): void {
     if (file.stage !== 'done' || missed() !== '' || file.sheetWarnings.length > 0) return;
     app.overlays.close();
     notify('success', t('exportDone', { ...amount(), file: file.path === '' ? file.name : visible(file.path) }));
@@ -174,6 +184,15 @@
     {:else if file.stage === 'exporting'}
       {#if file.total > 0}<Progress label={t('exporting')} done={file.keys} of={file.total} />{/if}
       <p class="running inline-s" data-testid="export-progress"><Spinner />{t('exportProgress', amount())}</p>
+    {:else if file.stage === 'conflicts' && file.missed.conflicts !== undefined}
+      {const { count, titles } = $derived(file.missed.conflicts)}
+      <div class="stack-s" data-testid="export-conflicts">
+        <p>{t('exportAsk', { count })}</p>
+        <ul>
+          {#each titles as title, at (at)}<li>{visible(title)}</li>{/each}
+          {#if count > titles.length}<li>{t('exportAskMore', { count: count - titles.length })}</li>{/if}
+        </ul>
+      </div>
     {:else if file.stage === 'done'}
       <p class="running inline-s" role="status" data-testid="export-done">
         <span class="ok"><CircleCheck size={16} aria-hidden="true" /></span>{t('exportDone', {
@@ -206,6 +225,12 @@
         <Button variant="primary" type="submit" form="export" data-testid="export-now">{t('export')}</Button>
       {:else if file.stage === 'exporting'}
         <Button data-testid="export-stop" onclick={close}>{t('stop')}</Button>
+      {:else if file.stage === 'conflicts'}
+        <Button variant="ghost" data-testid="export-close" onclick={close}>{t('cancel')}</Button>
+        <Button data-testid="export-anyway" onclick={() => void file.save().then(finishTable)}>
+          {t('exportAnyway')}
+        </Button>
+        <Button variant="primary" data-testid="export-resolve" onclick={showConflicts}>{t('exportResolve')}</Button>
       {:else if file.stage === 'unsaved'}
         <Button data-testid="export-close" onclick={close}>{t('close')}</Button>
         <Button variant="primary" data-testid="export-save-again" onclick={() => void file.save()}>{t('save')}</Button>
@@ -222,6 +247,11 @@
 {/if}
 
 <style>
+  ul {
+    padding-left: var(--space-5);
+    list-style: disc;
+    overflow-wrap: anywhere;
+  }
   legend {
     margin-bottom: var(--space-2);
     padding: 0;

@@ -9,8 +9,11 @@ import { CallError, displayMessageOf } from '../../client/client.ts';
 import { exportParts } from '../../client/export-parts.ts';
 import { t } from './messages.ts';
 
-/** In `saving`, the export is complete and the save dialog is open. In `unsaved`, it is complete but was not saved. */
-export type ExportStage = 'choose' | 'exporting' | 'saving' | 'done' | 'unsaved' | 'stopped' | 'failed';
+/**
+ * In `conflicts`, a spreadsheet has rows in conflict, and is saved only if the user agrees. In `saving`, the export is
+ * complete and the save dialog is open. In `unsaved`, it is complete but was not saved.
+ */
+export type ExportStage = 'choose' | 'exporting' | 'conflicts' | 'saving' | 'done' | 'unsaved' | 'stopped' | 'failed';
 
 export interface ExportPorts {
   readonly api: Pick<Api, 'startExport' | 'nextExport' | 'stopExport'>;
@@ -87,7 +90,8 @@ export class FileExport {
       this.trouble = troubleOf(error);
       this.stage = 'failed';
     }
-    await this.save();
+    if (this.#file !== null && this.missed.conflicts !== undefined) this.stage = 'conflicts';
+    else await this.save();
   }
 
   /** Warnings that the user should read before opening or importing the exported spreadsheet. */

@@ -46,6 +46,14 @@ export default {
     exportHint:
       'Enthält Kommentare, Konflikte und Löschungen, aber keinen Versionsverlauf. Jeder, der die Datei hat, kann sie lesen.',
     export: 'Exportieren',
+    exportAskTitle: 'Mit ungelösten Konflikten exportieren?',
+    exportAsk: `{ $count ->
+      [one] Eine Zeile hat einen Konflikt. Die Datei enthält nur ihre neueste Version
+     *[other] { $count } Zeilen haben Konflikte. Die Datei enthält jeweils nur die neueste Version
+    }. Werte und Summen können daher falsch sein.`,
+    exportAskMore: 'und { $count } weitere',
+    exportAnyway: 'Trotzdem exportieren',
+    exportResolve: 'Konflikte anzeigen',
     exportAgain: 'Erneut exportieren',
     exporting: 'Export läuft',
     exported: 'Export abgeschlossen',

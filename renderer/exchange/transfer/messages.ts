@@ -43,6 +43,14 @@ export const t = translator('transfer', {
   } See “Not exported.txt” in the export for details.`,
   exportHint: 'Includes comments, conflicts and deletions, but not version history. Anyone with the file can read it.',
   export: 'Export',
+  exportAskTitle: 'Export with unresolved conflicts?',
+  exportAsk: `{ $count ->
+    [one] 1 row has a conflict. The file will contain only its newest version
+   *[other] { $count } rows have conflicts. The file will contain only the newest version of each
+  }, so values and totals may be wrong.`,
+  exportAskMore: 'and { $count } more',
+  exportAnyway: 'Export anyway',
+  exportResolve: 'View conflicts',
   exportAgain: 'Export again',
   exporting: 'Exporting',
   exported: 'Export complete',

@@ -1,7 +1,9 @@
 // @tier ci
-/** Patches of a record in conflict over HTTP, with the client and on the command line, against a real member. */
+/** Patches and exports of a record in conflict over HTTP, with the client and on the command line, against a real member. */
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { test } from 'node:test';
 import { promisify } from 'node:util';
 import { connect } from '../../../main/client/index.ts';
@@ -10,7 +12,7 @@ import { LAUNCHER, removeDir, startMember, temporaryDir } from '../harness/membe
 
 const PATH = '/v1/buckets/jobs/keys/Bench';
 
-test('programs change the undisputed fields of a record only with an option', TIMEOUT, async (t) => {
+test('programs change or export a record in conflict only with an option', TIMEOUT, async (t) => {
   const member = await startMember(await temporaryDir(), 'shop', ['--create-team', 'Shop', '--partitions', '16']);
   const client = await connect({ url: member.url, token: member.token });
   t.after(async () => {
@@ -43,4 +45,26 @@ test('programs change the undisputed fields of a record only with an option', TI
     siblings.map(({ value }: { value: string }) => value).toSorted(),
     [435, 460].map((price) => JSON.stringify({ price, wood: 'oak', hours: 4, legs: 3 })),
   );
+
+  const other = `/v1/buckets/jobs/keys/${encodeURIComponent('Tür, alt')}`;
+  const seen = { 'x-causal-context': (await send('PUT', other, { price: 1 })).json().context };
+  await send('PUT', other, { price: 2 }, seen);
+  await member.ask('DELETE', other, { headers: seen });
+  await send('PUT', '/v1/buckets/jobs/keys/Stool', { price: 30 });
+  const { status, headers } = await member.ask('GET', '/v1/buckets/jobs/export');
+  assert.deepEqual(
+    [status, headers['x-in-conflict'], headers['x-conflict-keys']],
+    [200, '2', 'Bench,T%C3%BCr%2C%20alt'],
+  );
+
+  const file = join(member.dataDir, 'jobs.csv');
+  const exportJobs = (...options: string[]) =>
+    promisify(execFile)(process.execPath, [LAUNCHER, 'export', 'jobs', ...options, '--data-dir', member.dataDir]);
+  await assert.rejects(exportJobs('--format', 'csv', '--file', file), {
+    code: 3,
+    stderr: /2 rows have conflicts.*Bench.*Tür, alt.*--in-conflict/s,
+  });
+  assert.match(await readFile(file, 'utf8'), /Stool,30/);
+  assert.match((await exportJobs('--format', 'xlsx', '--file', file, '--in-conflict')).stderr, /Bench/);
+  assert.match((await exportJobs()).stdout, /435.*460|460.*435/s);
 });

@@ -56,6 +56,7 @@ export type ResponseHeader =
   | 'X-Stored-At'
   | 'X-Left-Out'
   | 'X-In-Conflict'
+  | 'X-Conflict-Keys'
   | 'X-Cells-Left-Out'
   | 'X-Stored-Names'
   | 'X-Without-Base'

@@ -42,6 +42,7 @@ export const RESPONSE_HEADERS: Readonly<Record<ResponseHeader, string>> = {
   'X-Stored-At': 'The time of the write that put the value under this key, which may be a move or an import.',
   'X-Left-Out': 'The number of keys that are not records.',
   'X-In-Conflict': 'The number of records with siblings, of which the newest was exported.',
+  'X-Conflict-Keys': 'The first keys of the records with siblings, percent-encoded and separated by commas.',
   ETag: 'Identifies the value, for `If-Match` and `If-None-Match`. A write has it only if its body has `etag`.',
   'X-Stored-Names': '`true` if the export has stored names that `titles` would replace.',
   'X-Cells-Left-Out': '`true` if cells are left out because they need a bucket that the token may not read.',

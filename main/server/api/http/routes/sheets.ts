@@ -230,6 +230,7 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
             headers: [
               'X-Left-Out',
               'X-In-Conflict',
+              'X-Conflict-Keys',
               'X-Cells-Left-Out',
               'X-Stored-Names',
               'X-Without-Base',
@@ -284,11 +285,29 @@ function refuseArchiveParameters({ prefix = '', codePage }: Readonly<Record<stri
     throw new ApiError('BAD_REQUEST', 'codePage: only for archives. Name the charset of a text in Content-Type.');
 }
 
+/** nginx accepts 4 KB for all headers of a response. */
+const KEYS_HEADER_CHARS_MAX = 2_000;
+
+/** Lists as many keys as fit. */
+function keysHeader(keys: readonly string[]): string {
+  const listed: string[] = [];
+  let chars = 0;
+  for (const key of keys) {
+    const encoded = encodeURIComponent(key);
+    chars += encoded.length + 1;
+    if (chars > KEYS_HEADER_CHARS_MAX) break;
+    listed.push(encoded);
+  }
+  return listed.join(',');
+}
+
 function setWarningHeaders(response: ServerResponse, table: ExportedTable, formulaRisks: number): void {
   const { leftOut, inConflict, hasCellsLeftOut, hasStoredNames, isMaybeStale, away } = table;
   if (isMaybeStale === true || away !== undefined) markStale(response, { away });
   response.setHeader('X-Left-Out', leftOut);
-  response.setHeader('X-In-Conflict', inConflict);
+  response.setHeader('X-In-Conflict', inConflict.length);
+  const conflictKeys = keysHeader(inConflict);
+  if (conflictKeys !== '') response.setHeader('X-Conflict-Keys', conflictKeys);
   if (hasCellsLeftOut === true) response.setHeader('X-Cells-Left-Out', 'true');
   if (hasStoredNames === true) response.setHeader('X-Stored-Names', 'true');
   if (formulaRisks > 0) response.setHeader('X-Formula-Risks', formulaRisks);

@@ -36,7 +36,7 @@ test('a bucket is exported with the key as its first column', async () => {
     ['key', 'b', 'a'],
   );
   const { leftOut, inConflict } = await exportTable(bucket.engine, 'b');
-  assert.deepEqual([leftOut, inConflict], [1, 1]);
+  assert.deepEqual([leftOut, inConflict.length], [1, 1]);
 });
 
 // @tier ci
