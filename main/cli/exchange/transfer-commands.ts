@@ -314,15 +314,14 @@ async function importSheet(call: Invocation, body: Readable, bucket: string): Pr
   return failureCode(report.failures.map(({ code }) => code));
 }
 
-/** Lists the stored values that the import overwrites. An update by key lists them only in a dry run. */
-function replacementsIn({ dryRun, added = 0, changed = 0, replaced = [], warnings }: SheetReport): readonly string[] {
-  if (replaced.length === 0 || !(dryRun || warnings.some(({ code }) => code === 'ROWS_REPLACED'))) return [];
-  const verb = dryRun ? 'would replace' : 'replaced';
+/** Lists the stored values that a dry run would overwrite. */
+function replacementsIn({ dryRun, added = 0, changed = 0, replaced = [] }: SheetReport): readonly string[] {
+  if (replaced.length === 0 || !dryRun) return [];
   return [
     `new records: ${added}, changed records: ${changed}`,
     ...replaced.flatMap(({ row, title, cells }) =>
       cells.map(({ column, before, after }) =>
-        printable(`row ${row} ${verb} ${column} of ${title}: "${before}" -> "${after}"`),
+        printable(`row ${row} would replace ${column} of ${title}: "${before}" -> "${after}"`),
       ),
     ),
     ...(replaced.length === REPORTED_ROWS_MAX ? [`only the first ${REPORTED_ROWS_MAX} such rows are listed`] : []),
