@@ -5,6 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
 import type { InviteInfo } from '../../../main/contract/index.ts';
+import { writeToAll } from '../../cluster/harness/team-steps.ts';
 import { SLOW, TIMEOUT } from '../../patience.ts';
 import { assertAccessible, assertUsable, close, goTo, openWindow } from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
@@ -14,6 +15,9 @@ import { screenshot, screenshotThemes } from '../harness/story.ts';
 const stage = setStage(3, async () => {
   const ask = stage.member().ask;
   assert.equal((await ask('PUT', '/v1/buckets/Plans/keys/Roof.md', { body: 'Slate' })).status, 200);
+  // Once a fourth device has joined, a device may drop its copy of a key in Plans. It keeps those in Shed.
+  assert.equal((await ask('PUT', '/v1/buckets/Shed', { body: '{"n":"all","w":2}' })).status, 200);
+  await writeToAll(stage.member(), '/v1/buckets/Shed/keys/Roof.md', { body: 'Slate' });
   await soon(async () => assert.equal((await ask('PUT', '/v1/access', { body: '{"enabled":true}' })).status, 200));
   await stage.member(2).kill();
 });
@@ -210,7 +214,7 @@ test('a newcomer is asked once while joining, and finds the question on Team', T
 
 test('a removed device is told who removed it, and offers no editing', TIMEOUT, async () => {
   const ben = stage.member(1);
-  const opened = await stage.open('#/keys/Plans/Roof.md', ben);
+  const opened = await stage.open('#/keys/Shed/Roof.md', ben);
   const { page } = opened;
   const editable = page.getByRole('main').locator('[contenteditable=true], textarea:not([readonly])');
   await editable.first().waitFor();
