@@ -16,7 +16,7 @@ export interface SheetSource {
   readonly separator?: string;
 }
 
-/** Whether a last row that looks like a total is skipped or imported. */
+/** Whether the rows that look like totals or subtotals are skipped or imported. */
 export type TotalRowChoice = 'skip' | 'keep';
 
 /** Whether a row that is quoted as a whole is split into its cells or imported as one cell. */
@@ -97,6 +97,8 @@ export interface SheetWarning extends RowMessage<
   | 'AMBIGUOUS_NUMBER'
   | 'AMBIGUOUS_DATE'
   | 'AMBIGUOUS_COLUMN'
+  | 'AMBIGUOUS_CURRENCY'
+  | 'FORMULA_RESULTS'
   | 'KEY_COLUMN'
   | 'SEPARATOR'
   | 'HEADING_ROW'
@@ -164,13 +166,15 @@ export interface SheetReport extends SheetSource, ExpiryWarnings {
   readonly strayQuotes?: readonly number[];
   /** The first 100 rows that are quoted as a whole, whether or not they were split. Absent if there are none. */
   readonly quotedRows?: readonly number[];
-  /** The number of a last row that looks like a total but is imported. A skipped total is in `leftOut`. */
+  /** The number of the last row that looks like a total but is imported. A skipped total is in `leftOut`. */
   readonly keptTotalRow?: number;
+  /** The first 100 other rows that look like totals. They are skipped or imported with the last. Absent if there are none. */
+  readonly subtotalRows?: readonly number[];
   /** The parts of the file that were skipped. Absent if there are none. */
   readonly leftOut?: {
     /** The numbers of the rows above the heading row that have more than one filled cell. */
     readonly above?: readonly number[];
-    /** The number of a final "Total" row that sums the rows above it. */
+    /** The number of the last "Total" row that sums the rows above it. */
     readonly totalRow?: number;
     /** The workbook's other non-empty sheets. */
     readonly sheets?: readonly string[];
@@ -218,4 +222,6 @@ export interface SheetColumnChoice extends EditedCellChoices {
   readonly folder?: string;
   readonly dayOrder?: 'day-first' | 'month-first';
   readonly decimalMark?: '.' | ',';
+  /** The ISO 4217 code that a symbol such as `kr` means in a new column, or `''` if it is no currency. */
+  readonly currency?: string;
 }

@@ -9,6 +9,9 @@ export default {
     tableEmpty: 'Diese Tabelle ist leer.',
     notText:
       'Dies ist keine Textdatei, oder ihre Kodierung ist nicht lesbar. Speichern Sie die Tabelle als CSV UTF-8 oder XLSX.',
+    encodingUnknown: 'Diese Datei ist nicht in UTF-8 kodiert. Wählen Sie ihre Kodierung.',
+    encodingUnknownOption:
+      'Diese Datei ist nicht in UTF-8 kodiert. Geben Sie ihre Kodierung, etwa shift_jis, gbk, big5, euc-kr oder macintosh, in Content-Type oder mit --type "text/csv; charset=shift_jis" an.',
     isWebPage:
       'Diese Datei ist eine Webseite und keine Tabellendatei. Öffnen Sie sie in einer Tabellenkalkulation und speichern Sie sie als XLSX oder CSV.',
     isPdf:
@@ -107,6 +110,11 @@ export default {
       '„{ $column }“ wird in neuen Zeilen wegen „{ $cell }“ als Text importiert. Mit der Option „amounts“ importieren Sie die Spalte als Zahlen.',
     textColumn:
       '„{ $column }“ ist eine Textspalte, daher bleiben Beträge wie „{ $cell }“ Text. Ändern Sie den Spaltentyp, um sie als Zahlen zu importieren.',
+    textBarcode:
+      '„{ $column }“ wird als Text importiert, weil Werte wie „{ $cell }“ wie Barcodes aussehen. Um Zahlen zu importieren, legen Sie die Spalte zuerst als Zahlenspalte an.',
+    currencyUnknown: 'Die Währung von „{ $column }“ ist unbekannt: „{ $sign }“ kann für { $codes } stehen.',
+    formulaResults:
+      '„{ $column }“ enthält Formeln. Ihre Ergebnisse werden als feste Werte importiert. Um weiter zu rechnen, fügen Sie eine Formelspalte hinzu.',
     numbersInDates:
       '„{ $column }“ ist eine Datumsspalte, aber die Datei enthält Zahlen wie „{ $cell }“, die Zahlen bleiben. Formatieren Sie sie als Datum und speichern Sie die Datei erneut.',
     textInChosen: `{ $count ->

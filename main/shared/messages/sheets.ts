@@ -7,6 +7,9 @@ export const t = translator('sheets', {
   previewsBusy: 'Too many large spreadsheets are loading at once. Try again.',
   tableEmpty: 'This table is empty.',
   notText: 'This isn’t a text file, or its encoding can’t be read. Save the table as CSV UTF-8 or XLSX.',
+  encodingUnknown: 'This file isn’t UTF-8. Choose its encoding.',
+  encodingUnknownOption:
+    'This file isn’t UTF-8. Specify its encoding, such as shift_jis, gbk, big5, euc-kr or macintosh, in Content-Type or with --type "text/csv; charset=shift_jis".',
   isWebPage: 'This file is a web page, not a spreadsheet. Open it in a spreadsheet app and save it as XLSX or CSV.',
   isPdf: 'This file is a PDF. Copy its data into a spreadsheet app and save it as XLSX or CSV.',
   isJson: 'This file is JSON, not a spreadsheet. Export the data from its app as CSV or XLSX.',
@@ -89,6 +92,11 @@ export const t = translator('sheets', {
     '"{ $column }" is imported as text in new rows because of "{ $cell }". Use the "amounts" option to import it as numbers.',
   textColumn:
     '"{ $column }" is a text column, so amounts such as "{ $cell }" are imported as text. Change the column type to import them as numbers.',
+  textBarcode:
+    '"{ $column }" is imported as text because values such as "{ $cell }" look like barcodes. To import numbers, declare it as a number column first.',
+  currencyUnknown: 'The currency of "{ $column }" is unknown: "{ $sign }" could mean { $codes }.',
+  formulaResults:
+    '"{ $column }" has formulas. Their results are imported as fixed values. To keep calculating, add a formula column.',
   numbersInDates:
     '"{ $column }" is a date column, but values such as "{ $cell }" are imported as numbers. Format them as dates and save the file again.',
   textInChosen: `{ $count ->

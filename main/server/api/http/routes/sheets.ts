@@ -92,7 +92,7 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
           sheet: { description: 'The name of the workbook’s sheet.' },
           headerRow: { description: 'The number of the heading row, or 0 for none. Default: detected.' },
           separator: { description: 'The character between the cells of a text file, or `tab`. Default: detected.' },
-          totalRow: { description: 'Skips or imports a last row that looks like a total.', enum: TOTAL_ROW_CHOICES },
+          totalRow: { description: 'Skips or imports the rows that look like totals.', enum: TOTAL_ROW_CHOICES },
           quotedRows: {
             description: 'Splits rows that are quoted as a whole, or keeps each as one cell.',
             enum: QUOTED_ROWS_CHOICES,
