@@ -54,6 +54,7 @@ function hasControls(bytes: Uint8Array, limit: number): boolean {
   return false;
 }
 
-function isMostlyText(text: string): boolean {
+/** Whether a text that was decoded by a guessed code page is valid in it, and is not mainly symbols. */
+export function isMostlyText(text: string): boolean {
   return !UNASSIGNED.test(text) && (text.match(TEXT_CHARACTERS)?.length ?? 0) >= TEXT_SHARE * text.length;
 }

@@ -8,7 +8,7 @@ import { columnName, headingBelowLabels, laterHeading, mayBeDataRow } from './he
 import { renamedKeyColumn } from './row-ids.ts';
 import { KEY_COLUMN, type Sheet } from './sheet.ts';
 import { readSheetTable, type Table, type TableOptions } from './table.ts';
-import { findTotalRow } from './total-row.ts';
+import { findTotalRows } from './total-row.ts';
 
 export interface LayoutOptions extends TableOptions {
   readonly totalRow?: TotalRowChoice | undefined;
@@ -19,7 +19,10 @@ export interface Layout {
   readonly table: Table;
   /** The table has a key column. */
   readonly isNamed: boolean;
-  readonly total: { readonly row: number; readonly isSkipped: boolean } | undefined;
+  /** `row` is the last row that looks like a total, and `subtotals` are the others. */
+  readonly total:
+    | { readonly row: number; readonly subtotals: readonly number[]; readonly isSkipped: boolean }
+    | undefined;
   readonly warnings: readonly SheetWarning[];
 }
 
@@ -36,14 +39,20 @@ export async function readLayout(sheet: Sheet, options: LayoutOptions): Promise<
   const keyHeading = options.keyColumn ?? renamedKeyColumn(whole)?.name ?? KEY_COLUMN;
   const key = whole.columns.find(({ name }) => name === keyHeading);
   const isNamed = options.keyColumn !== undefined || key !== undefined;
-  const found = await findTotalRow(whole);
+  const found = await findTotalRows(whole);
+  const totals = new Set(found?.rows);
   // A row with a key is a record by default, even if it is named "Total".
-  const hasKey = key !== undefined && !isEmpty(whole.rows.at(-1)?.cells[key.index]);
+  const hasKey =
+    key !== undefined && whole.rows.some(({ number, cells }) => totals.has(number) && !isEmpty(cells[key.index]));
   const choice = options.totalRow ?? (found?.isCertain === true && !hasKey ? 'skip' : undefined);
-  const total = found && { row: found.row, isSkipped: choice === 'skip' };
+  const total = found && {
+    row: found.rows.at(-1) ?? 0,
+    subtotals: found.rows.slice(0, -1),
+    isSkipped: choice === 'skip',
+  };
   const table =
     total?.isSkipped === true
-      ? await readSheetTable({ ...sheet, rows: sheet.rows.filter(({ number }) => number !== total.row) }, options)
+      ? await readSheetTable({ ...sheet, rows: sheet.rows.filter(({ number }) => !totals.has(number)) }, options)
       : whole;
   const lists = listWarnings(sheet, table);
   const headings = isNamed ? [] : headingWarnings(sheet, table, options);
@@ -51,7 +60,7 @@ export async function readLayout(sheet: Sheet, options: LayoutOptions): Promise<
     ...textWarnings(sheet, options),
     ...headings.filter(({ row }) => row !== lists[0]?.row),
     ...lists,
-    ...(total !== undefined && choice === undefined ? [warning(total.row, 'TOTAL_ROW', t.phrase('mayBeTotal'))] : []),
+    ...(choice === undefined ? [...totals].map((row) => warning(row, 'TOTAL_ROW', t.phrase('mayBeTotal'))) : []),
   ];
   return { table, isNamed, total, warnings };
 }

@@ -1,6 +1,6 @@
 /** Reads CSV and TSV, whether typed by hand or saved by Excel, LibreOffice or Google Sheets. */
 import { ApiError } from '../../contract/api-error.ts';
-import { readText } from '../../base/formats/charset.ts';
+import { isMostlyText, readText } from '../../base/formats/charset.ts';
 import { essenceOf } from '../../shared/content-type.ts';
 import { createYielder } from '../../base/engine/backoff.ts';
 import { csvRows, LINE_END } from '../../shared/csv/csv-rows.ts';
@@ -48,7 +48,10 @@ export interface CsvOptions {
 export async function readCsv(bytes: Uint8Array, contentType: string, options: CsvOptions = {}): Promise<Sheet> {
   // Ignores a non-text media type: with Excel installed, browsers label CSV as a workbook, and programs save text as
   // XLS.
-  const reading = readText(bytes, /^\s*text\//i.test(contentType) ? contentType : contentType.replace(/^[^;]*/, ''));
+  const reading = readText(
+    bytes,
+    /^\s*text\//i.test(contentType) ? contentType : contentType.replace(/^[^;]*/, 'text/csv'),
+  );
   if (reading === undefined) throw new ApiError('BAD_REQUEST', t.phrase('notText'));
   const [, other] = OTHER_FORMATS.find(([begin]) => begin.test(reading.value)) ?? [];
   if (other !== undefined) throw new ApiError('BAD_REQUEST', t.phrase(other));
@@ -56,7 +59,8 @@ export async function readCsv(bytes: Uint8Array, contentType: string, options: C
   const declared = SEPARATOR_LINE.exec(content);
   const text = content.slice(declared?.[0].length ?? 0);
   const { charset, isGuess } = reading;
-  const encoding = charset === 'utf-8' ? {} : { encoding: { charset, isGuess } };
+  const garbled = isGuess && !isMostlyText(content) ? { isGarbled: true as const } : {};
+  const encoding = charset === 'utf-8' ? {} : { encoding: { charset, isGuess }, ...garbled };
   const named = options.separator ?? declared?.[1] ?? (essenceOf(contentType) === TAB_TYPE ? TAB : undefined);
   const drawn = named === undefined ? asciiTableRows(text) : undefined;
   if (drawn !== undefined)

@@ -84,6 +84,8 @@ export interface Sheet {
   readonly isSeparatorAmbiguous?: boolean;
   /** The charset of a text file, unless it is UTF-8. */
   readonly encoding?: Pick<TextReading, 'charset' | 'isGuess'>;
+  /** The charset is a guess under which the file is no readable text. */
+  readonly isGarbled?: true;
   /** The name of this sheet, and those of all sheets of its workbook that have a value. */
   readonly workbook?: { readonly sheet: string; readonly sheets: readonly string[] };
   /** References of the first cells with a link address that their text does not show. */
@@ -102,6 +104,8 @@ export interface TableRow {
   readonly unpadded?: ReadonlyMap<number, string>;
   /** By column, for the cells that are numbers. */
   readonly displays?: readonly (NumberDisplay | undefined)[];
+  /** The columns whose cell is the result of a formula. */
+  readonly formulas?: readonly number[];
   readonly id?: RowId;
 }
 

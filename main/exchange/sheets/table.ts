@@ -87,6 +87,7 @@ export interface ColumnChoice extends EditedCellChoices {
   readonly folder?: string;
   readonly dayOrder?: DayOrder;
   readonly decimalMark?: DecimalMark;
+  readonly currency?: string;
 }
 
 export interface TableOptions {

@@ -1,4 +1,4 @@
-/** Detects a final row that sums the rows above it, so that it is not imported as a record. */
+/** Detects the rows that sum the rows above them, so that they are not imported as records. */
 import { createYielder } from '../../base/engine/backoff.ts';
 import { numberOf, readAmount, type DecimalMark } from '../../shared/merge/amounts.ts';
 import { isEmpty, cellToText, type Cell } from '../../shared/fields/cell.ts';
@@ -6,9 +6,12 @@ import type { TableRow } from './sheet.ts';
 import type { Table } from './table.ts';
 
 /** In English, German and French. */
-const LABEL = /^(?:grand |gesamt)?(?:total|totals|sum|summe|gesamt|insgesamt|somme)(?: général)?\s*:?$/i;
+const LABEL =
+  /^(?:grand |gesamt|sub[- ]?|zwischen|teil|sous-)?(?:total|totals|sum|summe|gesamt|insgesamt|somme|(?<=.)ergebnis)(?: général)?\s*:?$/i;
+/** The labels that spreadsheets give to the total of a group, such as "Tools Total". */
+const GROUP_LABEL = /^(?:total|summe) | (?:total|subtotal|summe|ergebnis)$/i;
 /** A label that may also name a record, such as "Total cost" or "Total station". */
-const LABEL_WORD = /total|\bsum\b|summe\b|gesamt|\bsomme\b/i;
+const LABEL_WORD = /total|\bsum\b|summe\b|gesamt|\bsomme\b|ergebnis$| result$/i;
 const MARKS = ['.', ','] as const;
 const ROWS_MIN = 2;
 /** Two numbers often add up to the next by chance, as in 1, 2, 3. */
@@ -16,51 +19,139 @@ const UNLABELLED_TERMS_MIN = 3;
 /** Relative tolerances of a sum: for floating-point error, and for terms that were rounded for display. */
 const EXACT = 1e-9;
 const ROUNDED = 0.005;
+/** A total may span all rows, or up to this many of the groups above it. */
+const NESTED_GROUPS_MAX = 64;
 
+export interface Totals {
+  /** The numbers of the rows, in ascending order. */
+  readonly rows: readonly number[];
+  /** Each row has both an unmistakable label and a correct sum. */
+  readonly isCertain: boolean;
+}
+
+/** Whether a row with this cell may be skipped by default. */
 export function isTotalLabel(cell: Cell | undefined): boolean {
+  return isPlainLabel(cell) || (typeof cell === 'string' && GROUP_LABEL.test(cell.trim()));
+}
+
+function isPlainLabel(cell: Cell | undefined): boolean {
   return typeof cell === 'string' && LABEL.test(cell.trim());
 }
 
-/**
- * Returns the last row, apart from footnotes, if it looks like a total. It is certain only if it ends the table and has
- * both a plain label such as "Total" and a correct sum.
- */
-export async function findTotalRow({
-  columns,
-  rows,
-}: Table): Promise<{ readonly row: number; readonly isCertain: boolean } | undefined> {
-  const at = rows.findLastIndex((row) => !isFootnote(row));
-  const last = rows[at];
-  if (last === undefined || at < ROWS_MIN) return undefined;
-  const above = rows.slice(0, at);
-  const sums: Sum[] = [];
-  const giveWay = createYielder();
-  for (const { index, decimalMark } of columns) {
-    await giveWay();
-    // If the decimal mark is unknown, a correct sum with either mark counts.
-    const marks = decimalMark === undefined ? MARKS : [decimalMark];
-    sums.push(...marks.flatMap((mark) => compareSum(above, last, index, mark) ?? []));
-  }
-  if (sums.length > 0 && last.cells.some(isTotalLabel))
-    return { row: last.number, isCertain: at === rows.length - 1 && sums.some(({ error }) => error < EXACT) };
-  const hasWord = last.cells.some((cell) => LABEL_WORD.test(cellToText(cell)));
-  const termsMin = isEmpty(last.cells[columns[0]?.index ?? 0]) ? ROWS_MIN : UNLABELLED_TERMS_MIN;
-  const addsUp = sums.some(({ error, terms }) => (hasWord ? error < ROUNDED : error < EXACT && terms >= termsMin));
-  return addsUp ? { row: last.number, isCertain: false } : undefined;
+function hasLabelWord({ cells }: TableRow): boolean {
+  return cells.some((cell) => typeof cell === 'string' && LABEL_WORD.test(cell));
 }
 
-interface Sum {
-  /** The relative difference between a cell and the sum above it. */
+/** Returns `undefined` unless a row looks like a total or a subtotal. */
+export async function findTotalRows(table: Table): Promise<Totals | undefined> {
+  const rows = table.rows.slice(0, table.rows.findLastIndex((row) => !isFootnote(row)) + 1);
+  const last = rows.at(-1);
+  if (last === undefined || rows.length <= ROWS_MIN) return undefined;
+  const found: Found[] = [];
+  const isLabelled = rows.map(hasLabelWord);
+  const isSetApart = await setApartFinder({ ...table, rows });
+  const giveWay = createYielder();
+  for (const { index, decimalMark } of table.columns)
+    // If the decimal mark is unknown, a correct sum with either mark counts.
+    for (const mark of decimalMark === undefined ? MARKS : [decimalMark]) {
+      await giveWay();
+      const amounts = rows.map(({ cells }) => amountIn(cells[index], mark));
+      if (amounts.every((amount) => amount === 0)) continue;
+      const list = { rows, amounts, isFirstEmpty: isEmpty(last.cells[table.columns[0]?.index ?? 0]) };
+      const labelled = groupTotals(list, (at) => isLabelled[at] === true, ROUNDED);
+      const unlabelled = groupTotals(list, isSetApart, EXACT);
+      if (labelled.some(({ row }) => row !== last)) found.push(labelled);
+      else if (unlabelled.length > 1 && unlabelled.at(-1)?.row === last && unlabelled.some(({ terms }) => terms > 1))
+        found.push(unlabelled);
+      else found.push(finalTotal(list));
+    }
+  const exactIn = (totals: Found): number => totals.filter(({ error }) => error < EXACT).length;
+  const [best = []] = found.toSorted((a, b) => exactIn(b) - exactIn(a) || b.length - a.length);
+  if (best.length === 0) return undefined;
+  const isClear = best.length > 1 ? isTotalLabel : isPlainLabel;
+  return {
+    rows: best.map(({ row }) => row.number),
+    isCertain:
+      (best.length > 1 || best[0]?.row === table.rows.at(-1)) &&
+      best.every(({ row, error }) => error < EXACT && row.cells.some(isClear)),
+  };
+}
+
+/** The rows of a table, with the amounts of one column. */
+interface List {
+  readonly rows: readonly TableRow[];
+  readonly amounts: readonly number[];
+  /** The last row has no value in the first column. */
+  readonly isFirstEmpty: boolean;
+}
+
+type Found = readonly {
+  readonly row: TableRow;
+  /** The relative difference between the row's cell and the sum above it. */
   readonly error: number;
   /** The number of terms other than 0. */
   readonly terms: number;
+}[];
+
+/** The last row, if it has a plain label or sums all the others. */
+function finalTotal({ rows, amounts, isFirstEmpty }: List): Found {
+  const [row, total = 0] = [rows.at(-1), amounts.at(-1)];
+  if (row === undefined || total === 0) return [];
+  const terms = amounts.slice(0, -1).filter((term) => term !== 0);
+  const error = Math.abs(terms.reduce((sum, term) => sum + term, 0) / total - 1);
+  const termsMin = isFirstEmpty ? ROWS_MIN : UNLABELLED_TERMS_MIN;
+  const addsUp = hasLabelWord(row) ? error < ROUNDED : error < EXACT && terms.length >= termsMin;
+  return addsUp || row.cells.some(isPlainLabel) ? [{ row, error, terms: terms.length }] : [];
 }
 
-function compareSum(above: readonly TableRow[], last: TableRow, index: number, mark: DecimalMark): Sum | undefined {
-  const total = amountIn(last.cells[index], mark);
-  if (total === 0) return undefined;
-  const terms = above.map(({ cells }) => amountIn(cells[index], mark)).filter((term) => term !== 0);
-  return { error: Math.abs(terms.reduce((sum, term) => sum + term, 0) / total - 1), terms: terms.length };
+/** The candidates that sum one or several of the groups above them, or that have a plain label. */
+function groupTotals({ rows, amounts }: List, isCandidate: (at: number) => boolean, tolerance: number): Found {
+  const found: Found[number][] = [];
+  /** The running sum and the number of its terms, where each group begins. */
+  const starts = [{ sum: 0, count: 0 }];
+  let [sum, count] = [0, 0];
+  for (const [at, row] of rows.entries()) {
+    const amount = amounts[at] ?? 0;
+    if (amount === 0) continue;
+    if (count > 0 && isCandidate(at)) {
+      let best = { row, error: Number.POSITIVE_INFINITY, terms: 0 };
+      for (const start of [...starts.slice(0, 1), ...starts.slice(-NESTED_GROUPS_MAX)]) {
+        const error = Math.abs((sum - start.sum) / amount - 1);
+        if (error < best.error) best = { row, error, terms: count - start.count };
+      }
+      if (best.error < tolerance || row.cells.some(isPlainLabel)) {
+        found.push(best);
+        starts.push({ sum, count });
+        continue;
+      }
+    }
+    sum += amount;
+    count += 1;
+  }
+  return found;
+}
+
+/**
+ * Returns a test of whether a row differs from the records as a total does in any language: it leaves a column empty
+ * that most rows fill, its name is the only one that recurs, or it ends the table below such a row.
+ */
+async function setApartFinder({ columns, rows }: Table): Promise<(at: number) => boolean> {
+  const usual: number[] = [];
+  const giveWay = createYielder();
+  for (const { index } of columns) {
+    await giveWay();
+    if (rows.filter(({ cells }) => !isEmpty(cells[index])).length * 2 >= rows.length) usual.push(index);
+  }
+  const names = rows.map(({ cells }) => cellToText(cells[columns[0]?.index ?? 0]));
+  const counts = new Map<string, number>();
+  for (const name of names) counts.set(name, (counts.get(name) ?? 0) + 1);
+  const [label, other] = [...counts].flatMap(([name, count]) => (count > 1 ? name : []));
+  const isSetApart = rows.map(
+    ({ cells }, at) =>
+      (other === undefined && counts.size * 2 > rows.length && names[at] === label) ||
+      usual.some((index) => isEmpty(cells[index])),
+  );
+  return (at) => isSetApart[at] === true || (at === rows.length - 1 && isSetApart[at - 1] === true);
 }
 
 function isFootnote({ cells }: TableRow): boolean {

@@ -17,12 +17,14 @@ import { hasChoices } from '../../../shared/columns/choices.ts';
 import { t } from '../../../shared/formula/messages.ts';
 import { columnsOfHeadings } from '../../../shared/meaning/columns.ts';
 import { kindOfTexts } from '../../../shared/meaning/values.ts';
+import { hasPaddedAmount } from '../../../shared/fields/amounts.ts';
 import { cellToText, isEmpty, type Cell } from '../../../shared/fields/cell.ts';
 import { isGeneralNumber, isNumeric, isPlainNumber, baseOf } from '../../../shared/fields/column-types.ts';
 import { parseDateToIso, withoutTime } from '../../../shared/fields/spellings.ts';
 import type { KeyedTable } from '../row-keys.ts';
 import { isFormulaError, type AmountFormat, type TableRow } from '../sheet.ts';
 import type { Column, ColumnChoice } from '../table.ts';
+import { holdsBarcodes } from './barcodes.ts';
 import { BARE_NUMBER, isExactNumber, readCell, readingKind } from './declared-cells.ts';
 import {
   amountsIn,
@@ -35,12 +37,17 @@ import {
 } from './proposals.ts';
 import {
   assumedWarning,
+  barcodeWarning,
+  currencyWarning,
+  formulaWarnings,
+  type OpenSign,
+  openSignIn,
   choiceWarnings,
   columnWarning,
   markWarning,
   misfitWarning,
   serialWarning,
-  soleAmountWarning,
+  looseAmountWarning,
   spellingWarning,
   textColumnWarning,
   textWarning,
@@ -81,7 +88,7 @@ export interface ColumnPlan {
   readonly ignored: readonly Column[];
   /** The columns to declare, or whose kind the user has changed. */
   readonly declarations: readonly ColumnSpec[];
-  /** At most one for each column. */
+  /** At most one for each column, and one more for its formulas. */
   readonly warnings: readonly SheetWarning[];
   /** The spellings that are read as a choice in another letter case. */
   readonly choiceWarnings: readonly SheetWarning[];
@@ -123,6 +130,8 @@ export async function planColumns(table: KeyedTable, folder: Folder, options: Pl
     const warning =
       ambiguityWarning(source.column, candidates, table) ??
       serialWarning(column, matches[table.columns.indexOf(source.column)], table.rows) ??
+      currencyWarning(column, source.openSign) ??
+      (source.hasBarcodes && options.keepsText === false ? barcodeWarning(column, table.rows) : undefined) ??
       assumedWarning(column, table.rows) ??
       markWarning(column, table.rows) ??
       (column.kind === 'number' ? source.spelling : undefined) ??
@@ -139,10 +148,12 @@ export async function planColumns(table: KeyedTable, folder: Folder, options: Pl
     const cells = filledCells(table.rows, column);
     const match = matches[at];
     const existing = [column.heading, column.field, column.name].find((name) => name && folder.fields?.has(name));
+    const isNew = match === undefined && existing === undefined;
     const source = {
       ...options,
       fileMark,
-      ...spellingOf(column, { declared: match, isNew: match === undefined && existing === undefined }, table, options),
+      ...spellingOf(column, { declared: match, isNew }, table, options),
+      ...meaningOf(column, cells, isNew, table, options),
       isUsual: (amounts: Amounts) => hasNeighbour(column, amounts),
       isNumberField: existing !== undefined && folder.numberFields.includes(existing),
       column,
@@ -167,7 +178,10 @@ export async function planColumns(table: KeyedTable, folder: Folder, options: Pl
   const isIgnored = ({ spec }: Column): boolean => spec?.kind === 'formula' || spec?.deleted === true;
   return {
     columns: planned.filter((column) => !isIgnored(column)),
-    warnings,
+    warnings: [
+      ...warnings,
+      ...planned.flatMap((column) => (isIgnored(column) ? [] : formulaWarnings(column, table.rows))),
+    ],
     choiceWarnings: planned.flatMap((column) => (isIgnored(column) ? [] : choiceWarnings(column, table.rows))),
     ignored: planned.filter(isIgnored),
     declarations: planned.flatMap(({ spec }, at) => (spec === undefined || spec === matches[at] ? [] : spec)),
@@ -235,8 +249,32 @@ function spellingOf(
   const isBound = declared !== undefined && declared.inferredKind !== declared.kind;
   if (keepsText === undefined || isBound) return { spelling: undefined, staysText: false };
   const spelling =
-    spellingWarning(column, rows) ?? (isNew && !readsAmounts ? soleAmountWarning(column, rows) : undefined);
+    spellingWarning(column, rows) ?? (isNew && !readsAmounts ? looseAmountWarning(column, rows) : undefined);
   return { spelling, staysText: keepsText && spelling !== undefined };
+}
+
+/** What the numbers of a new column stand for, unless the user has chosen a kind that decides it. */
+function meaningOf(
+  column: Column,
+  cells: readonly Cell[],
+  isNew: boolean,
+  { rows }: KeyedTable,
+  { choices, formats, readsAmounts }: PlanOptions,
+): Pick<Source, 'hasBarcodes' | 'openSign'> {
+  const { kind } = choices.get(column.index) ?? {};
+  const isPlain = column.kind === 'number' && formats[column.index] === undefined;
+  const mayBeMoney = isNew && (kind === 'money' || (kind === undefined && (readsAmounts || column.isTyped)));
+  return {
+    hasBarcodes:
+      isNew &&
+      kind === undefined &&
+      isPlain &&
+      holdsBarcodes(
+        column.name,
+        cells.filter((cell) => !isFormulaError(cell)),
+      ),
+    openSign: mayBeMoney ? openSignIn(column, rows, choices.get(column.index)?.currency) : undefined,
+  };
 }
 
 /** @param isDetected Only the cells have decided the column's kind. */
@@ -253,6 +291,7 @@ function textLeftIn(
     column.isEitherDate === true
   )
     return undefined;
+  if (source.openSign?.chosen === '') return undefined;
   if (source.choices.get(column.index)?.kind !== undefined) return misfitWarning(column, rows);
   if (column.kind !== 'text' || source.staysText || column.storedNumbers !== undefined) return undefined;
   if (isDetected) return textWarning(column, rows, needsOption);
@@ -276,6 +315,8 @@ interface Source extends PlanOptions {
   readonly isUsual: (amounts: Amounts) => boolean;
   /** The column fills one of `Folder.numberFields`. */
   readonly isNumberField: boolean;
+  readonly hasBarcodes: boolean;
+  readonly openSign: OpenSign | undefined;
 }
 
 /**
@@ -289,16 +330,26 @@ function withNumbers(
   if (staysText || column.isTyped || (spec === undefined ? column.kind !== 'text' : !isNumeric(spec.kind)))
     return column;
   const textOf = (cell: Cell | undefined): string => cellToText(cell).trim();
+  const paddedMark = spec && markOfPaddedAmounts(cells);
   // Most columns end here, before their cells are collected.
-  if (DECIMAL_MARKS.every((mark) => numberJson(textOf(cells[0]), mark, readsAmounts) === undefined)) return column;
+  if (!paddedMark && DECIMAL_MARKS.every((mark) => numberJson(textOf(cells[0]), mark, readsAmounts) === undefined))
+    return column;
   if (cells.every((cell) => numberOf(textOf(cell), column.decimalMark) !== undefined)) return column;
-  const found = spelledNumbers([...new Set(cells.map(textOf))], {
+  const texts = [...new Set(cells.map(textOf))];
+  const found = spelledNumbers(texts, {
     readsGroups: readsAmounts,
-    chosenMark: choices.get(column.index)?.decimalMark,
+    chosenMark: choices.get(column.index)?.decimalMark ?? paddedMark,
     fileMark: spec && decimalMarkBy(spec, cells) ? undefined : fileMark,
     isNumeric: spec !== undefined,
   });
   return found === undefined ? column : { ...column, ...found, kind: 'number' };
+}
+
+/** The decimal mark of plain amounts such as `1,50` and `2,5`, whose trailing zeros are no sign of a code. */
+function markOfPaddedAmounts(cells: readonly Cell[]): Column['decimalMark'] {
+  const { isPlain, decimalMark } = amountsIn(cells) ?? {};
+  const texts = isPlain === true ? cells.map((cell) => cellToText(cell).trim()) : [];
+  return decimalMark && hasPaddedAmount(texts, decimalMark) ? decimalMark : undefined;
 }
 
 function matchedColumn(read: Source, declared: ColumnSpec): Column {
@@ -342,11 +393,11 @@ function fitsKind({ column, cells, staysText }: Source, spec: ColumnSpec): boole
 
 /** The amounts in a column of text, unless their decimal mark differs from the user's choice. */
 function amountsOf(
-  { column, cells, choices, staysText, isUsual }: Source,
+  { column, cells, choices, staysText, isUsual, openSign }: Source,
   asksNeighbours: boolean,
 ): Amounts | undefined {
   if (staysText || column.isTyped || column.kind !== 'text') return undefined;
-  const amounts = amountsIn(cells, asksNeighbours ? isUsual : undefined);
+  const amounts = amountsIn(cells, asksNeighbours ? isUsual : undefined, openSign?.chosen);
   const chosen = choices.get(column.index)?.decimalMark;
   return chosen === undefined || chosen === amounts?.decimalMark ? amounts : undefined;
 }
@@ -368,11 +419,12 @@ function numericAmounts(source: Source, willBeDeclared: boolean, isExisting: boo
 
 /** @param field `undefined` leaves the column undeclared. */
 function newColumn(source: Source, field: string | undefined, isExisting: boolean): Column {
-  const { cells, choices, formats } = source;
+  if (source.hasBarcodes) return barcodeColumn(source.column, field);
+  const { cells, choices } = source;
   // Only a declaration can keep the currency and the grouping.
   const readsAmounts = source.readsAmounts && field !== undefined;
   let { column } = source;
-  let format = formats[column.index];
+  let format = formatOf(source);
   const chosen = choices.get(column.index)?.kind;
   const amounts = chosen === undefined ? numericAmounts(source, field !== undefined, isExisting) : undefined;
   if (amounts !== undefined) {
@@ -389,24 +441,39 @@ function newColumn(source: Source, field: string | undefined, isExisting: boolea
   return { ...column, decimalMark: column.decimalMark ?? decimalMarkBy(spec, cells), field, spec };
 }
 
-function chosenKind(
-  { column, cells, choices, formats }: Source,
-  kind: DeclaredKind,
-  old: readonly string[] = [],
-): Proposal {
+/** The kind binds, so that a later file with a short code adds no number. */
+function barcodeColumn(column: Column, field: string | undefined): Column {
+  const declared =
+    field === undefined ? {} : { field, spec: { field, label: column.field ?? column.name, kind: 'text' as const } };
+  return { ...column, kind: 'text', ...declared };
+}
+
+/** The column's format in a workbook, with the currency that the user has chosen. */
+function formatOf({ column, formats, openSign }: Source): AmountFormat | undefined {
+  const format = formats[column.index];
+  return column.isTyped && openSign?.chosen ? { ...format, currency: openSign.chosen } : format;
+}
+
+function chosenKind(source: Source, kind: DeclaredKind, old: readonly string[] = []): Proposal {
+  const { column, cells, choices, openSign } = source;
   const { folder } = choices.get(column.index) ?? {};
   if (isNumeric(kind))
     return numberProposal(
       kind,
-      formats[column.index] ?? amountsIn(cells.filter((cell) => /\d/.test(cellToText(cell)))),
+      formatOf(source) ??
+        amountsIn(
+          cells.filter((cell) => /\d/.test(cellToText(cell))),
+          undefined,
+          openSign?.chosen,
+        ),
     );
   if (!hasChoices({ kind })) return { kind, ...(kind === 'link' && folder && { folder }) };
   return { kind, choices: withDistinctChoices({ field: '', label: '', kind, choices: old }, cells) };
 }
 
 /** The declaration can tell what `1.250` means: money has thousands, unless the column shows three decimals. */
-function decimalMarkBy({ kind, decimals }: Proposal, cells: readonly Cell[]): Column['decimalMark'] {
-  if (decimals !== 3) return kind === 'money' ? amountsIn(cells)?.decimalMark : undefined;
+function decimalMarkBy({ kind, decimals, currency }: Proposal, cells: readonly Cell[]): Column['decimalMark'] {
+  if (decimals !== 3) return kind === 'money' ? amountsIn(cells, undefined, currency)?.decimalMark : undefined;
   const marks = new Set(cells.map((cell) => LIKE_THOUSANDS.exec(cellToText(cell).trim())?.[1]));
   return marks.size === 1 ? (['.', ','] as const).find((mark) => marks.has(mark)) : undefined;
 }

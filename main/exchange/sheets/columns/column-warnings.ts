@@ -5,12 +5,13 @@ import type { SheetWarning } from '../../../contract/exchange/sheet-report.ts';
 import { formerNames, hasChoices } from '../../../shared/columns/choices.ts';
 import { CalendarDate, cellToText, isEmpty, type Cell } from '../../../shared/fields/cell.ts';
 import { baseOf } from '../../../shared/fields/column-types.ts';
+import { currencyOf, isSignOf, possibleCurrencies, signIn } from '../../../shared/fields/currencies.ts';
 import { columnKindNamed } from '../../../shared/fields/kinds.ts';
 import { choiceNamed, foldSpacing, listEntries } from '../../../shared/fields/kinds/choice.ts';
 import { dateKind } from '../../../shared/fields/kinds/date.ts';
 import { parseDateToIso, withoutTime } from '../../../shared/fields/spellings.ts';
 import { firstReadings } from '../../../shared/meaning/values.ts';
-import { numberOf, readingsOf } from '../../../shared/merge/amounts.ts';
+import { haveFormat, numberOf, readingsOf } from '../../../shared/merge/amounts.ts';
 import { t } from '../../../shared/messages/sheets.ts';
 import { isFormulaError, type TableRow } from '../sheet.ts';
 import type { Column } from '../table.ts';
@@ -99,14 +100,76 @@ export function spellingWarning(column: Column, rows: readonly TableRow[]): Shee
   return undefined;
 }
 
-/** The warning for a new column that is read as amounts by a single spelling, such as a repeated `1.00`. */
-export function soleAmountWarning(column: Column, rows: readonly TableRow[]): SheetWarning | undefined {
+/** The warning for a new column that is read as amounts by a single spelling, or by several numbers of decimals. */
+export function looseAmountWarning(column: Column, rows: readonly TableRow[]): SheetWarning | undefined {
   if (column.isTyped || column.kind !== 'text') return undefined;
   const filled = filledIn(column, rows);
-  const [first] = filled;
-  if (first === undefined || filled.some(({ text }) => text !== first.text)) return undefined;
-  const isRead = amountsIn(filled.map(({ text }) => text))?.isPlain === true;
-  return isRead ? readAsNumber(column, first, first.text.replace(',', '.')) : undefined;
+  const texts = filled.map(({ text }) => text);
+  const padded = filled.find(({ text }) => /[.,]\d*0$/.test(text)) ?? filled[0];
+  if (padded === undefined || amountsIn(texts)?.isPlain !== true) return undefined;
+  const isUniform = new Set(texts).size > 1 && haveFormat(texts, undefined);
+  return isUniform ? undefined : readAsNumber(column, padded, padded.text.replace(',', '.'));
+}
+
+export function barcodeWarning(column: Column, rows: readonly TableRow[]): SheetWarning | undefined {
+  const [first] = filledIn(column, rows);
+  return first && leftAsText(column, first, 'textBarcode');
+}
+
+/** Names the first formula of a column, since a record stores only its result. */
+export function formulaWarnings(column: Column, rows: readonly TableRow[]): readonly SheetWarning[] {
+  const first = rows.find(({ formulas }) => formulas?.includes(column.index) === true);
+  if (first === undefined) return [];
+  return [columnWarning(column, first.number, 'FORMULA_RESULTS', t.phrase('formulaResults', { column: column.name }))];
+}
+
+/** A symbol such as `kr`, whose currency neither the file nor the system's region tells. */
+export interface OpenSign {
+  readonly sign: string;
+  /** The first row that has it. */
+  readonly row: number;
+  /** The user's answer: a currency that the symbol can mean, or `''` for none. */
+  readonly chosen: string | undefined;
+}
+
+/** Returns `undefined` unless the column's amounts all have such a symbol, or none. */
+export function openSignIn(
+  column: Column,
+  rows: readonly TableRow[],
+  answer: string | undefined,
+): OpenSign | undefined {
+  const signAt = ({ cells, displays }: TableRow): string | undefined => {
+    const [cell, display] = [cells[column.index], displays?.[column.index]];
+    if (typeof display === 'object' && 'before' in display)
+      return display.currency ?? (display.before + display.after).trim();
+    return !column.isTyped && typeof cell === 'string' && readingsOf(cell.trim(), undefined).length > 0
+      ? signIn(cell)
+      : undefined;
+  };
+  const first = rows.slice(0, SAMPLE_CELLS).find((row) => signAt(row) !== undefined);
+  const sign = first && signAt(first);
+  if (first === undefined || !sign || signIn(sign) !== sign || currencyOf(sign) !== undefined) return undefined;
+  const [currency] = possibleCurrencies(sign);
+  if (currency === undefined || !rows.every((row) => isSignOf(signAt(row) ?? sign, currency))) return undefined;
+  const isOpen =
+    column.isTyped ||
+    amountsIn(
+      filledIn(column, rows)
+        .map(({ text }) => text)
+        .filter((text) => column.kind === 'text' || /\d/.test(text)),
+      undefined,
+      currency,
+    ) !== undefined;
+  const chosen = answer === '' || isSignOf(sign, answer ?? '') ? answer : undefined;
+  return isOpen ? { sign, row: first.number, chosen } : undefined;
+}
+
+export function currencyWarning(column: Column, open: OpenSign | undefined): SheetWarning | undefined {
+  if (open === undefined || open.chosen !== undefined) return undefined;
+  const { sign, row } = open;
+  const phrase = t.phrase('currencyUnknown', { column: column.name, sign, codes: possibleCurrencies(sign).join(', ') });
+  const hint = 'To import money, declare the column with its currency first.';
+  return { ...columnWarning(column, row, 'AMBIGUOUS_CURRENCY', phrase), message: `${phrase.text} ${hint}` };
 }
 
 function readAsNumber(column: Column, { row, text }: Omit<Filled, 'cell'>, json: string): SheetWarning {
@@ -218,7 +281,7 @@ function numberWarning(
 function leftAsText(
   column: Column,
   { row, text }: Filled,
-  id: 'textInWorkbook' | 'textNotDate' | 'textNotNumber' | 'textAmount' | 'textColumn' | 'textInChosen',
+  id: 'textInWorkbook' | 'textNotDate' | 'textNotNumber' | 'textAmount' | 'textColumn' | 'textInChosen' | 'textBarcode',
   count = 1,
 ): SheetWarning {
   const cell = text.length > QUOTED_CHARS_MAX ? `${text.slice(0, QUOTED_CHARS_MAX)}…` : text;

@@ -1,9 +1,9 @@
 /** Proposes the kind of a new column from its cells. */
 import { CHOICES_MAX, NAME_CHARS_MAX } from '../../../data/columns/validation.ts';
 import type { ColumnSpec, DeclaredKind } from '../../../contract/index.ts';
-import { decimalMarkOf } from '../../../shared/fields/amounts.ts';
+import { decimalMarkOf, hasPaddedAmount } from '../../../shared/fields/amounts.ts';
 import { CalendarDate, cellToText, type Cell } from '../../../shared/fields/cell.ts';
-import { currencyOf, signIn, decimalsOf } from '../../../shared/fields/currencies.ts';
+import { currencyOf, decimalsOf, isSignOf, signIn } from '../../../shared/fields/currencies.ts';
 import { isColumnKind } from '../../../shared/fields/kinds.ts';
 import { choicesNamed } from '../../../shared/fields/kinds/choice.ts';
 import { readAmount, type DecimalMark } from '../../../shared/merge/amounts.ts';
@@ -16,11 +16,12 @@ export type Proposal = Omit<ColumnSpec, 'field' | 'label'>;
 /** A column of amounts in a text file. */
 export interface Amounts extends AmountFormat {
   readonly decimalMark: DecimalMark;
-  /** Each cell is only digits with the same number of decimals, so the number reads back as the same text. */
+  /** Each cell is only digits and a decimal mark, so the number loses nothing. */
   readonly isPlain: boolean;
 }
 
 const PLAIN_DECIMAL = /^-?(?:0|[1-9]\d*)[.,]\d+$/;
+const PLAIN_NUMBER = /^-?(?:0|[1-9]\d*)(?:[.,]\d+)?$/;
 const DECIMALS_MAX = 15;
 /** A column with more distinct texts is not proposed as a choice. */
 const PROPOSED_CHOICES_MAX = 12;
@@ -32,8 +33,13 @@ const REPEATS_MIN = 2.5;
  * Returns `undefined` unless every cell is an exact amount in one notation and in at most one currency. A single cell
  * such as `1.10` is too little to tell a price from a version.
  * @param isUsual Whether other columns have amounts in a notation. A single cell in that notation is an amount too.
+ * @param chosen The currency that the user has chosen for a symbol with several meanings, or `''` for none.
  */
-export function amountsIn(cells: readonly Cell[], isUsual?: (amounts: Amounts) => boolean): Amounts | undefined {
+export function amountsIn(
+  cells: readonly Cell[],
+  isUsual?: (amounts: Amounts) => boolean,
+  chosen = '',
+): Amounts | undefined {
   const first = cellToText(cells[0]).trim();
   // Most columns of text end here, before all their cells are collected.
   if (cells.length === 0 || (readAmount(first, '.') ?? readAmount(first, ',')) === undefined) return undefined;
@@ -42,7 +48,8 @@ export function amountsIn(cells: readonly Cell[], isUsual?: (amounts: Amounts) =
   if (decimalMark === undefined) return undefined;
   let decimals = 0;
   const currencies = new Set<string | undefined>();
-  for (const sign of new Set(texts.flatMap((text) => signIn(text) ?? []))) currencies.add(currencyOf(sign));
+  for (const sign of new Set(texts.flatMap((text) => signIn(text) ?? [])))
+    currencies.add(isSignOf(sign, chosen) ? chosen : currencyOf(sign));
   for (const text of texts) {
     const amount = readAmount(text, decimalMark);
     if (amount?.isExact !== true || Object.is(amount.value, -0) || /%|\de/i.test(text.replace(/[A-Z]{3}/, '')))
@@ -51,7 +58,7 @@ export function amountsIn(cells: readonly Cell[], isUsual?: (amounts: Amounts) =
   }
   const [currency] = currencies;
   if (currencies.size > 1 || currencies.has(undefined) || decimals > DECIMALS_MAX) return undefined;
-  const isPlain = arePlainAmounts(texts);
+  const isPlain = arePlainAmounts(texts, decimalMark);
   const amounts: Amounts = {
     decimalMark,
     isPlain,
@@ -67,7 +74,8 @@ function isAmountAlone(text: string, amounts: Amounts, isUsual?: (amounts: Amoun
 }
 
 /** One repeated value, such as `1.10`, may be a version, but `0.00` and `-4.50` are amounts. */
-function arePlainAmounts(texts: readonly string[]): boolean {
+function arePlainAmounts(texts: readonly string[], mark: DecimalMark): boolean {
+  if (texts.length > 1 && texts.every((text) => PLAIN_NUMBER.test(text)) && hasPaddedAmount(texts, mark)) return true;
   return texts.every((text) => PLAIN_DECIMAL.test(text) && (texts.length > 1 || /^-|[.,]0{2,}$/.test(text)));
 }
 

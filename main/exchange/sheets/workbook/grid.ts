@@ -67,6 +67,7 @@ interface GridRow {
   repeated?: number[];
   unpadded?: Map<number, string>;
   displays?: (NumberDisplay | undefined)[];
+  formulas?: number[];
 }
 
 /** Sparse storage: a column gets the next free slot when its first value arrives. Cells may arrive in any order. */
@@ -77,13 +78,14 @@ export class Grid {
   readonly #formats = new Map<number, Map<AmountFormat | undefined, number>>();
   #chars = 0;
 
-  add({ row: number, column, value, unpadded, amountFormat, display }: GridCell): void {
+  add({ row: number, column, value, unpadded, amountFormat, display }: GridCell, isComputed = false): void {
     const slot = this.#slots.get(column) ?? this.#slots.size;
     const row = this.#rows.get(number) ?? { number, cells: [] };
     this.#slots.set(column, slot);
     this.#rows.set(number, row);
     checkCells(this.#rows.size, this.#slots.size);
     this.#set(row, slot, value);
+    if (isComputed) (row.formulas ??= []).push(slot);
     if (unpadded !== undefined) (row.unpadded ??= new Map()).set(slot, unpadded);
     if (typeof value !== 'number') return;
     if (display !== undefined) (row.displays ??= [])[slot] = display;
@@ -107,6 +109,7 @@ export class Grid {
       row.cells = sorted.map(([, slot]) => row.cells[slot] ?? null);
       if (row.displays !== undefined) row.displays = sorted.map(([, slot]) => row.displays?.[slot]);
       if (row.repeated !== undefined) row.repeated = row.repeated.map(indexOf);
+      if (row.formulas !== undefined) row.formulas = row.formulas.map(indexOf);
       if (row.unpadded !== undefined)
         row.unpadded = new Map([...row.unpadded].map(([slot, number]) => [indexOf(slot), number]));
     }

@@ -17,6 +17,11 @@ export class Omissions {
   }
 }
 
+/** Whether a formula computes its value. LibreOffice stores a tick as `TRUE()`, and links are reported as such. */
+export function computesValue(formula: string | undefined): boolean {
+  return formula !== undefined && !/^(?:\w+:)?=?(?:TRUE\(\)$|FALSE\(\)$|HYPERLINK\()/i.test(formula);
+}
+
 export function hidesLinkFormula(formula: string | undefined, value: Cell): boolean {
   return formula !== undefined && LINK_FORMULA.test(formula) && !formula.includes(`("${cellToText(value)}"`);
 }

@@ -2,7 +2,7 @@
 import { unless } from '../../../base/disk/local-file.ts';
 import type { DeclaredRange, Sheet } from '../sheet.ts';
 import { Grid, referenceOf, type Range } from '../workbook/grid.ts';
-import { hidesAddress, hidesLinkFormula, Omissions } from '../workbook/omissions.ts';
+import { computesValue, hidesAddress, hidesLinkFormula, Omissions } from '../workbook/omissions.ts';
 import { CellReader, positionOf, rangeOf, type CellContext } from './cells.ts';
 import { relationshipId, type Package } from '../workbook/package.ts';
 
@@ -16,7 +16,7 @@ export async function readWorksheet(archive: Package, part: string, context: Cel
   const ranges: DeclaredRange[] = [];
   const omitted = new Omissions();
   const cells = new CellReader(context, (cell) => {
-    grid.add(cell);
+    grid.add(cell, computesValue(cell.formula));
     if (hidesLinkFormula(cell.formula, cell.value)) omitted.add('links', referenceOf(cell));
   });
   await archive.parse(part, {

@@ -2,7 +2,7 @@
 import type { ColumnSpec } from '../../../contract/data/tables.ts';
 import { parseExactAmount, numberOf, readAmount, decimalMarkIn } from '../../merge/amounts.ts';
 import { amountOf, decimalMarkOf, LEADING_ZERO, unitIn } from '../amounts.ts';
-import { decimalsOf, symbolOf } from '../currencies.ts';
+import { decimalsOf, signIn, symbolOf } from '../currencies.ts';
 import type { ColumnKind, Declared, Notation, ValueType, SheetFormat } from '../kind.ts';
 import { t } from '../messages.ts';
 import { systemNotation } from '../notation.ts';
@@ -131,12 +131,10 @@ export function amountSheetFormat(declared: number | undefined, currency?: strin
   return { decimals, currency, code: symbol === undefined ? `${digits}\\ [$${currency}]` : `"${symbol}"${digits}` };
 }
 
-/** Any unit but the percent sign. Storing only the number would lose it. */
-const UNIT = /[€$£¥]|[A-Z]{3}/;
-
 /** The notation decides only if the text has two readings, as `1.500` has. Trailing zeros are kept. */
 export function parseNumberAsJson(input: string, { decimalMark }: Notation): string | undefined {
-  if (UNIT.test(input)) return undefined;
+  // Storing only the number would lose the currency or unit.
+  if (signIn(input) !== undefined) return undefined;
   const local = readAmount(input, decimalMark);
   const json = local === undefined || decimalMark === '.' ? input : input.replace(',', '.');
   if (JSON_NUMBER.test(json) && (local === undefined || local.value === Number(json)))

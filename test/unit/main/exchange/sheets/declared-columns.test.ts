@@ -105,7 +105,7 @@ test('the number format of a workbook gives the currency and the decimals', asyn
     { kind: 'money', currency: 'CHF', decimals: 3 },
     { kind: 'number', decimals: 1 },
     { kind: 'number' },
-    { kind: 'number', decimals: 2 },
+    { kind: 'money', currency: 'BRL' },
     { kind: 'number' },
   ];
   assert.deepEqual((await kindsOf('formats')).slice(1), kinds);
@@ -468,11 +468,11 @@ test("a formula reads a linked table's former choice as the current one", async 
   }
 });
 
-test('$ fits a column of HKD, but not TWD or EUR', async () => {
+test('$ fits a column of HKD or TWD, but not EUR', async () => {
   await declare(
     'dollars',
     ['HKD', 'TWD', 'EUR'].map((currency) => ({ field: currency, kind: 'money', currency })),
   );
   await take('dollars', 'key,HKD,TWD,EUR\nsaw,$5,$6,$7\n');
-  assert.deepEqual(await recordOf('dollars', 'saw'), { HKD: 5, TWD: '$6', EUR: '$7' });
+  assert.deepEqual(await recordOf('dollars', 'saw'), { HKD: 5, TWD: 6, EUR: '$7' });
 });

@@ -51,7 +51,7 @@ test('a later workbook warns once of each unit that its column does not show', a
   const row = { Czech: [3, '"€"0'], Danish: [4, '"€"0'], Weight: [5, '0" g"'] } as const;
   for (const options of [{ dryRun: true }, WINDOW])
     assert.deepEqual(await dropped(bucket, await workbook(row, row), options), [
-      '2|€3|€|none',
+      '2|€3|€|CZK',
       '2|€4|€|none',
       '2|5 g|g|none',
     ]);
