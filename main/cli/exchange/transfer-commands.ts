@@ -333,6 +333,7 @@ function remarksOn({
   sheet,
   headerRow,
   leftOut = {},
+  subtotalRows = [],
   respelled = [],
   warnings = [],
   warned,
@@ -343,7 +344,9 @@ function remarksOn({
     ...(sheet === undefined ? [] : [`sheet ${printable(sheet)} was read (--sheet chooses another)`]),
     `${headerRow === 0 ? 'no row' : `row ${headerRow}`} has the headings (--header-row chooses another)`,
     ...above.map((row) => `row ${row} stands above the names of the columns and is left out`),
-    ...(totalRow === undefined ? [] : [`row ${totalRow} adds up those above it and is left out`]),
+    ...(totalRow === undefined ? [] : [...subtotalRows, totalRow]).map(
+      (row) => `row ${row} adds up those above it and is left out`,
+    ),
     ...sheets.map((name) => `sheet ${printable(name)} is left out`),
     ...columns.map((name) => `column ${printable(name)} is deleted in the bucket, and left out`),
     ...(links === undefined ? [] : [`link addresses are left out: ${printable(links.join(', '))}`]),

@@ -39,6 +39,7 @@ const columnChoice = v.strictObject({
   folder: optional(bucket),
   dayOrder: optional(v.picklist(['day-first', 'month-first'])),
   decimalMark: optional(v.picklist(['.', ','])),
+  currency: optional(v.pipe(v.string(), v.regex(/^(?:[A-Z]{3})?$/, 'an ISO 4217 code'))),
   ...EDITED_CELL_OPTIONS,
 });
 

@@ -335,7 +335,7 @@ function findNormalizedNames(
 
 async function readSheet(
   bytes: Uint8Array,
-  { contentType, sheet, headerRow, hasHeadings, separator, quotedRows, ignoresMarkup }: SheetImport,
+  { contentType, sheet, headerRow, hasHeadings, separator, quotedRows, ignoresMarkup, withPhrases }: SheetImport,
 ): Promise<Sheet> {
   if (isWorkbook(bytes))
     return readWorkbookInWorker({ bytes, sheet }).then((read) => (ignoresMarkup === true ? withoutMarkup(read) : read));
@@ -348,6 +348,8 @@ async function readSheet(
   const charset = charsetNamed(charsetOf(contentType));
   if (charset !== undefined && read.encoding?.isGuess === true)
     throw new ApiError('BAD_REQUEST', errorText.phrase('wrongCharset', { charset }));
+  if (read.isGarbled)
+    throw new ApiError('BAD_REQUEST', t.phrase(withPhrases ? 'encodingUnknown' : 'encodingUnknownOption'));
   return read;
 }
 
@@ -364,8 +366,12 @@ function fileNotes(
   { encoding, strayQuotes, quotedRows, workbook, links, comments }: Sheet,
   { table: { above }, total }: Layout,
   deleted: readonly string[],
-): Pick<SheetReport, 'charset' | 'isGuess' | 'strayQuotes' | 'quotedRows' | 'keptTotalRow' | 'leftOut'> {
+): Pick<
+  SheetReport,
+  'charset' | 'isGuess' | 'strayQuotes' | 'quotedRows' | 'keptTotalRow' | 'subtotalRows' | 'leftOut'
+> {
   const sheets = workbook?.sheets.filter((name) => name !== workbook.sheet) ?? [];
+  const { subtotals = [] } = total ?? {};
   const leftOut = {
     ...(above.length > 0 && { above: above.slice(0, REPORTED_ROWS_MAX) }),
     ...(total?.isSkipped === true && { totalRow: total.row }),
@@ -379,6 +385,7 @@ function fileNotes(
     ...(strayQuotes !== undefined && { strayQuotes: strayQuotes.slice(0, REPORTED_ROWS_MAX) }),
     ...(quotedRows !== undefined && { quotedRows: quotedRows.slice(0, REPORTED_ROWS_MAX) }),
     ...(total?.isSkipped === false && { keptTotalRow: total.row }),
+    ...(subtotals.length > 0 && { subtotalRows: subtotals.slice(0, REPORTED_ROWS_MAX) }),
     ...(Object.keys(leftOut).length > 0 && { leftOut }),
   };
 }

@@ -58,6 +58,7 @@ const request = v.object({
           folder: optional(v.string()),
           dayOrder: optional(v.picklist(['day-first', 'month-first'])),
           decimalMark: optional(v.picklist(['.', ','])),
+          currency: optional(v.string()),
           ...EDITED_CELL_OPTIONS,
         }),
       ),

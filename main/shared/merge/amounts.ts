@@ -5,6 +5,7 @@
  * `118.000` is 118 in English and 118000 in German, so parsing needs a decimal mark. If the mark is unknown, a text is
  * a number only if it has just one possible value.
  */
+import { isSymbol, SYMBOL_SHAPE } from '../fields/currencies.ts';
 
 export type DecimalMark = '.' | ',';
 
@@ -37,11 +38,13 @@ const NUMBER = /^-?(?:0|[1-9]\d*)(?:[.,]\d*[1-9])?$/;
 /** Accounting notation for negative amounts: `(12.50)`, `12.50-`. */
 const BELOW_ZERO = /^\((.*)\)$|^(\d.*)-$/;
 /** Sign, currency, sign, digits with separators, exponent, unit. Only the digits are required. */
-const AMOUNT =
-  /^([-+\u2212]?)\s?(?:[€$£¥]|[A-Z]{3}(?=\s))?\s?([-+\u2212]?)\s?([\d.,](?:[\d.,'’\s]*\d)?)(?:[eE]([-+]?\d{1,3}))?\s?([€$£¥%]|[A-Z]{3})?$/;
-/** All groups of three digits use the same separator, which differs from the decimal mark. */
+const AMOUNT = new RegExp(
+  String.raw`^([-+\u2212]?)\s?(?:(${SYMBOL_SHAPE})|[A-Z]{3}(?=\s))?\s?([-+\u2212]?)\s?([\d.,](?:[\d.,'’\s]*\d)?)(?:[eE]([-+]?\d{1,3}))?\s?(?:(${SYMBOL_SHAPE})|(%)|[A-Z]{3})?$`,
+  'u',
+);
+/** All groups use the same separator, which differs from the decimal mark. India writes `₹1,23,456`. */
 const DIGITS = {
-  '.': /^(\d*|[1-9]\d{0,2}([,'’\s])\d{3}(?:\2\d{3})*)(?:\.(\d+))?$/,
+  '.': /^(\d*|[1-9]\d{0,2}([,'’\s])\d{3}(?:\2\d{3})*|[1-9]\d?(?:,\d\d)+,\d{3})(?:\.(\d+))?$/,
   ',': /^(\d*|[1-9]\d{0,2}([.'’\s])\d{3}(?:\2\d{3})*)(?:,(\d+))?$/,
 } as const;
 
@@ -91,10 +94,13 @@ interface Parts {
 }
 
 function partsOf(text: string, mark: DecimalMark): Parts | undefined {
-  const [, first = '', second = '', written = '', exponent, unit] = AMOUNT.exec(text) ?? [];
+  const [, first = '', before, second = '', written = '', exponent, after, unit] = AMOUNT.exec(text) ?? [];
   const [, groups, , decimals = ''] = (written === '' ? null : DIGITS[mark].exec(written)) ?? [];
   const sign = first + second;
   if (groups === undefined || sign.length > 1) return undefined;
+  if (![before, after].every((symbol) => symbol === undefined || isSymbol(symbol))) return undefined;
+  // Without a currency, `1,23,456` may be a list.
+  if (before === undefined && /,\d\d,/.test(groups)) return undefined;
   const whole = groups.replace(/\D/g, '');
   const plain = `${sign === '' || sign === '+' ? '' : '-'}${whole}${decimals === '' ? '' : '.'}${decimals}`;
   return { plain, whole, decimals, exponent, isPercent: unit === '%' };

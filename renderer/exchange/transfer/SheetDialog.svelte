@@ -127,7 +127,10 @@
     {const { above = [], totalRow, sheets = [], columns, links, comments } = $derived(report.leftOut)}
     <div class="left-out small-print" data-testid="sheet-left">
       {#if above.length > 0}<p>{t('rowsAbove', { count: above.length, rows: above.join(', ') })}</p>{/if}
-      {#if totalRow !== undefined && !report.dryRun}<p>{t('totalRow', { row: totalRow })}</p>{/if}
+      {#if totalRow !== undefined && !report.dryRun}
+        {const rows = $derived([...(report.subtotalRows ?? []), totalRow])}
+        <p>{t('totalRow', { count: rows.length, rows: rows.join(', ') })}</p>
+      {/if}
       {#if sheets.length > 0}<p>{t('sheetsLeftOut', { names: sheets.map(visible).join(', ') })}</p>{/if}
       {#if columns !== undefined}<p>{t('columnsLeftOut', { names: cellList(columns) })}</p>{/if}
       {#if links !== undefined}<p>{t('linksLeftOut', { cells: cellList(links) })}</p>{/if}

@@ -4,6 +4,7 @@
   import { visible } from '../../../main/shared/visible.ts';
   import AmbiguousCells from './AmbiguousCells.svelte';
   import CellConflicts from './CellConflicts.svelte';
+  import CurrencyQuestions from './CurrencyQuestions.svelte';
   import ReplacedValues from './ReplacedValues.svelte';
   import SheetQuestion from './SheetQuestion.svelte';
   import { t } from './messages.ts';
@@ -15,6 +16,7 @@
   const changed = $derived(preview?.changed ?? 0);
   const later = $derived(preview?.later ?? 0);
   const totalRow = $derived(preview?.keptTotalRow ?? preview?.leftOut?.totalRow);
+  const totalRows = $derived([...(preview?.subtotalRows ?? []), totalRow]);
 
   function needsDecimalMark(name: string): boolean {
     const { warnings = [], failures = [] } = preview ?? {};
@@ -39,10 +41,10 @@
 {/if}
 {#if totalRow !== undefined}
   <SheetQuestion
-    text={t('totalQuestion', { row: String(totalRow) })}
+    text={t('totalQuestion', { count: totalRows.length, rows: totalRows.join(', ') })}
     options={[
-      ['skip', t('skipTotal')],
-      ['keep', t('keepTotal')],
+      ['skip', t('skipTotal', { count: totalRows.length })],
+      ['keep', t('keepTotal', { count: totalRows.length })],
     ] as const}
     chosen={answers.totalRow ?? (preview?.keptTotalRow === undefined ? 'skip' : 'keep')}
     onChoose={(choice) => void sheet.answer({ totalRow: choice })}
@@ -59,6 +61,7 @@
     onChoose={(decimalMark) => void sheet.answerForColumn(name, { decimalMark })}
   />
 {/each}
+<CurrencyQuestions {sheet} />
 {#each preview?.ambiguous ?? [] as ambiguous (`${ambiguous.kind} ${ambiguous.column}`)}
   <AmbiguousCells {sheet} {ambiguous} />
 {/each}

@@ -168,7 +168,10 @@ export default {
       [one] Zeile { $rows } steht über den Überschriften und wird übersprungen.
      *[other] Die Zeilen { $rows } stehen über den Überschriften und werden übersprungen.
     }`,
-    totalRow: 'Zeile { $row } ist eine Summenzeile und wurde übersprungen.',
+    totalRow: `{ $count ->
+      [one] Zeile { $rows } ist eine Summenzeile und wurde übersprungen.
+     *[other] Die Zeilen { $rows } sind Summenzeilen und wurden übersprungen.
+    }`,
     sheetsLeftOut: 'Sie können jeweils ein Blatt importieren. Übersprungen: { $names }',
     linksLeftOut: 'Linkadressen werden nicht importiert: { $cells }',
     commentsLeftOut: 'Kommentare werden nicht importiert: { $cells }',
@@ -221,9 +224,20 @@ export default {
        [one] 1 weitere Zeile wird geändert.
       *[other] { $count } weitere Zeilen werden geändert.
     }`,
-    totalQuestion: 'Zeile { $row } sieht aus wie die Summe der Zeilen darüber.',
-    skipTotal: 'Zeile überspringen',
-    keepTotal: 'Zeile importieren',
+    totalQuestion: `{ $count ->
+      [one] Zeile { $rows } sieht aus wie die Summe der Zeilen darüber.
+     *[other] Die Zeilen { $rows } sehen aus wie Summen der Zeilen darüber.
+    }`,
+    skipTotal: `{ $count ->
+      [one] Zeile überspringen
+     *[other] Zeilen überspringen
+    }`,
+    keepTotal: `{ $count ->
+      [one] Zeile importieren
+     *[other] Zeilen importieren
+    }`,
+    currencyQuestion: 'Welche Währung ist „{ $sign }“ in „{ $name }“?',
+    noCurrency: 'Keine davon',
     quotedQuestion: `{ $count ->
        [one] Zeile { $row } steht als Ganzes in Anführungszeichen.
       *[other] Mehrere Zeilen stehen als Ganzes in Anführungszeichen, etwa Zeile { $row }.

@@ -165,7 +165,10 @@ export const t = translator('transfer', {
     [one] Row { $rows } is skipped because it’s above the headers.
    *[other] Rows { $rows } are skipped because they’re above the headers.
   }`,
-  totalRow: 'Row { $row } was skipped because it’s a total row.',
+  totalRow: `{ $count ->
+    [one] Row { $rows } was skipped because it’s a total row.
+   *[other] Rows { $rows } were skipped because they’re total rows.
+  }`,
   sheetsLeftOut: 'You can import one sheet at a time. Skipped: { $names }',
   linksLeftOut: 'Link URLs aren’t imported: { $cells }',
   commentsLeftOut: 'Comments aren’t imported: { $cells }',
@@ -218,9 +221,20 @@ export const t = translator('transfer', {
      [one] 1 more row will change.
     *[other] { $count } more rows will change.
   }`,
-  totalQuestion: 'Row { $row } looks like the total of the rows above it.',
-  skipTotal: 'Skip row',
-  keepTotal: 'Import row',
+  totalQuestion: `{ $count ->
+    [one] Row { $rows } looks like the total of the rows above it.
+   *[other] Rows { $rows } look like totals of the rows above them.
+  }`,
+  skipTotal: `{ $count ->
+    [one] Skip row
+   *[other] Skip rows
+  }`,
+  keepTotal: `{ $count ->
+    [one] Import row
+   *[other] Import rows
+  }`,
+  currencyQuestion: 'Which currency is “{ $sign }” in “{ $name }”?',
+  noCurrency: 'None of these',
   quotedQuestion: `{ $count ->
     [one] All of row { $row } is enclosed in quotes.
    *[other] Several entire rows, such as row { $row }, are enclosed in quotes.

@@ -26,7 +26,7 @@ export type SheetStage = 'preview' | 'importing' | 'done' | 'stopped' | 'failed'
 
 type SheetApi = Pick<Api, 'openSheetImport' | 'uploadSheet' | 'stopJob' | 'findFolder' | 'claimFolder' | 'localExpiry'>;
 type Source = Pick<Params<'openSheetImport'>, 'sheet' | 'headerRow' | 'headings'>;
-type ColumnAnswers = Pick<SheetColumnChoice, 'decimalMark' | 'editedNumbers' | 'editedTexts'>;
+type ColumnAnswers = Pick<SheetColumnChoice, 'decimalMark' | 'currency' | 'editedNumbers' | 'editedTexts'>;
 type Answers = Pick<
   Params<'openSheetImport'>,
   'asNew' | 'overwrites' | 'onConflict' | 'exceptCells' | 'respelled' | 'totalRow' | 'quotedRows'
@@ -122,6 +122,7 @@ export class SheetImport {
   readonly hasOpenQuestions = $derived.by(() => {
     const { conflicts, ambiguous = [] } = this.preview ?? {};
     if (conflicts !== undefined && this.answers.onConflict === undefined) return true;
+    if (this.preview?.warnings.some(({ code }) => code === 'AMBIGUOUS_CURRENCY') === true) return true;
     return ambiguous.some(
       ({ column, kind }) =>
         this.columnAnswers.get(column)?.[kind === 'number' ? 'editedNumbers' : 'editedTexts'] === undefined,
@@ -279,7 +280,8 @@ export class SheetImport {
       if (run !== this.#run) return null;
       this.trouble = troubleOf(error);
       this.preview = null;
-      if (stage === 'importing' || this.columns.length === 0) this.stage = 'failed';
+      // Another encoding may make the file readable, so the preview stays with its picker.
+      if (stage === 'importing' || this.columns.length + this.charsets.length === 0) this.stage = 'failed';
       return null;
     }
   }

@@ -102,9 +102,9 @@ function gridOf(rows: readonly RowRun[]): Grid {
   for (const run of rows) {
     const cells = run.cells.filter(({ value, count }) => count === 1 || !isEmpty(value));
     for (let row = run.row; row < run.row + run.count; row += 1)
-      for (const { column: first, count, value, unpadded, amountFormat, display } of cells)
+      for (const { column: first, count, value, unpadded, amountFormat, display, isComputed } of cells)
         for (let column = first; column < first + count; column += 1)
-          grid.add({ row, column, value, unpadded, amountFormat, display });
+          grid.add({ row, column, value, unpadded, amountFormat, display }, isComputed);
   }
   return grid;
 }

@@ -1,7 +1,7 @@
 /** Reads the sheets of `content.xml`. Repeated rows and cells stay runs, so their cost is that of their XML. */
 import { isEmpty } from '../../../shared/fields/cell.ts';
 import { checkCharacters, referenceOf, type Range } from '../workbook/grid.ts';
-import { hidesAddress, hidesLinkFormula, Omissions } from '../workbook/omissions.ts';
+import { computesValue, hidesAddress, hidesLinkFormula, Omissions } from '../workbook/omissions.ts';
 import type { Attributes, XmlVisitor } from '../workbook/package.ts';
 import { cellValue, holdsNumber, type CellValue } from './cells.ts';
 import type { Styles } from './styles.ts';
@@ -12,6 +12,7 @@ interface CellRun extends CellValue {
   readonly count: number;
   /** Only with `keepsFormulas`, which also keeps the cells whose result is empty. */
   readonly formula: string | undefined;
+  readonly isComputed: boolean;
   /** Only with `onRow`: the text that the saving program displayed. */
   readonly shown?: string | undefined;
   /** Only with `onRow`: the cell holds a number, a date or a time. */
@@ -166,6 +167,7 @@ export class TableReader implements XmlVisitor {
         column,
         count,
         formula,
+        isComputed: computesValue(attributes['table:formula']),
         ...(this.#options.onRow && { shown, isNumber: holdsNumber(attributes) }),
       });
       const height = countOf(attributes['table:number-rows-spanned']);

@@ -169,7 +169,7 @@ function numericFormat(code: string, all: Tokens, isCustom: boolean): NumberForm
   if (thousandsIn(tokens) > 0) return unit === undefined ? scaled : { kind: 'amount', unit };
   const decimals = fixedDecimals(tokens);
   const sign = isCustom ? signIn(tokens.map((token) => literalOf(token) ?? ' ').join('')) : undefined;
-  const currency = sign && (unit?.currency ?? currencyOf(sign));
+  const currency = unit?.currency ?? (sign && currencyOf(sign));
   const amount = { ...(decimals > 0 && decimals <= DECIMALS_MAX && { decimals }), ...(currency && { currency }) };
   if (Object.keys(amount).length > 0) return { kind: 'amount', amount, unit, signed };
   return { kind: 'amount', unit, signed, ...(isMask(tokens) && { mask: code }) };
