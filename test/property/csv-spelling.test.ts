@@ -57,13 +57,20 @@ test('a merge has everybody’s values, and changes a spelling only as the user 
   const formats = fc.array(fc.constantFrom(...FORMATS), { minLength: 3, maxLength: 4 });
   fc.assert(
     fc.property(fc.array(row, { maxLength: 6 }), formats, (plan, [original, ...saved]) => {
+      // Prices that only one person respells are ordinary edits if another respells other cells: see merge-cells.test.ts.
+      const repricers = saved.filter(({ price }) => price(UNTOUCHED.cents) !== original!.price(UNTOUCHED.cents));
+      fc.pre(repricers.length !== 1 || saved.every((format) => format === original || format === repricers[0]));
       const itemsOf = (people: readonly number[]): Item[] => [
         UNTOUCHED,
         ...plan.flatMap(({ cents, day, adder, renamer, pricer, postponer }, at) => {
           const by = (person: number | undefined): boolean => people.includes(person ?? -1);
+          // A cell that one person edits and another respells is a question of its own.
+          const isKept = (editor: number | undefined, cell: (format: Format) => string): boolean =>
+            saved.every((format, person) => person === editor || cell(format) === cell(original!));
+          const isPriced = by(pricer) && isKept(pricer, ({ price }) => price(cents));
           // Nobody changes more than two cells of a row.
-          const isPostponed = by(postponer) && postponer !== renamer;
-          const item = { id: `0${at}`, name: by(renamer) ? 'Meier' : 'Meyer', cents: cents + (by(pricer) ? 5 : 0) };
+          const isPostponed = by(postponer) && postponer !== renamer && isKept(postponer, ({ date }) => date(day));
+          const item = { id: `0${at}`, name: by(renamer) ? 'Meier' : 'Meyer', cents: cents + (isPriced ? 5 : 0) };
           const added = { id: `new${at}`, name: 'Lee; Kim', cents: cents + 1_000, day };
           return [{ ...item, day: day + Number(isPostponed) }, ...(by(adder) ? [added] : [])];
         }),

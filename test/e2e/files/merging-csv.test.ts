@@ -45,44 +45,52 @@ async function save(page: Page, key: string, result: string): Promise<void> {
 const ROWS = Array.from({ length: 60 }, (_, at) => `Müller ${at},"Bonn, Nord",${12 + at}.50,3/${1 + (at % 28)}/2026\n`);
 const CUSTOMERS = `Name,Branch,Price,Due\n${ROWS.join('')}`;
 
-test('two corrections that LibreOffice has saved need at most one answer', TIMEOUT, async (t) => {
-  const [american, german] = await Promise.all([startCalc('en-US'), startCalc('de-DE')]);
-  t.after(() => Promise.all([american.stop(), german.stop()]));
-  const edited = async (inputs: Record<string, string>, isGerman = false): Promise<string> => {
-    let sheet = await american.openBytes(Buffer.from(CUSTOMERS), 'csv', { detectsSpecialNumbers: true });
-    if (isGerman) sheet = await german.openBytes(await sheet.saveAs('ods'), 'ods');
-    await sheet.type(inputs);
-    return String(await sheet.saveAs('csv', { separator: isGerman ? ';' : ',' }));
-  };
-  const [first, second] = [{ A5: 'Meier' }, { A40: 'Pérez' }];
-  const commas = await edited(first);
-  assert.match(commas, /,12\.5,03\/01\/26\n/);
-  const same = await openConflict('Same.csv', 'text/csv', CUSTOMERS, [commas, await edited({ ...second, C5: '7.25' })]);
-  await same.page.getByTestId('automatic-passage').filter({ hasText: 'Pérez' }).waitFor();
-  assert.deepEqual(await same.page.getByTestId('automatic-passage').locator('ins').allTextContents(), [
-    'Meier',
-    '7.25',
-    'Pérez',
-  ]);
-  await check(same.page, 'same');
-  await save(same.page, 'Same.csv', await edited({ ...first, ...second, C5: '7.25' }));
-  await close(same);
+test(
+  'files that LibreOffice has saved ask only about their format, and cells that both changed',
+  TIMEOUT,
+  async (t) => {
+    const [american, german] = await Promise.all([startCalc('en-US'), startCalc('de-DE')]);
+    t.after(() => Promise.all([american.stop(), german.stop()]));
+    const edited = async (inputs: Record<string, string>, isGerman = false): Promise<string> => {
+      let sheet = await american.openBytes(Buffer.from(CUSTOMERS), 'csv', { detectsSpecialNumbers: true });
+      if (isGerman) sheet = await german.openBytes(await sheet.saveAs('ods'), 'ods');
+      await sheet.type(inputs);
+      return String(await sheet.saveAs('csv', { separator: isGerman ? ';' : ',' }));
+    };
+    const [first, second] = [{ A5: 'Meier' }, { A40: 'Pérez' }];
+    const commas = await edited(first);
+    assert.match(commas, /,12\.5,03\/01\/26\n/);
+    const same = await openConflict('Same.csv', 'text/csv', CUSTOMERS, [
+      commas,
+      await edited({ ...second, B5: 'Ulm' }),
+    ]);
+    await same.page.getByTestId('automatic-passage').filter({ hasText: 'Pérez' }).waitFor();
+    assert.deepEqual(await same.page.getByTestId('automatic-passage').locator('ins').allTextContents(), [
+      'Meier',
+      'Ulm',
+      'Pérez',
+    ]);
+    await check(same.page, 'same');
+    await save(same.page, 'Same.csv', await edited({ ...first, ...second, B5: 'Ulm' }));
+    await close(same);
 
-  const semicolons = await edited(second, true);
-  assert.match(semicolons, /;12,5;01\.03\.26\n/);
-  const mixed = await openConflict('Mixed.csv', 'text/csv', CUSTOMERS, [
-    await edited({ ...first, C9: '7.25' }),
-    semicolons,
-  ]);
-  await mixed.page.locator('[data-label=Format] label', { hasText: 'Semicolons · 12,5 · 01.03.26' }).click();
-  assert.equal(await mixed.page.getByRole('radiogroup').count(), 1);
-  await check(mixed.page, 'mixed');
-  await mixed.page.getByTestId('merge-show-preview').click();
-  await mixed.page.getByTestId('merge-preview').getByRole('cell', { name: '7,25', exact: true }).waitFor();
-  await mixed.page.keyboard.press('Escape');
-  await save(mixed.page, 'Mixed.csv', await edited({ ...first, ...second, C9: '7,25' }, true));
-  await close(mixed);
-});
+    const semicolons = await edited(second, true);
+    assert.match(semicolons, /;12,5;01\.03\.26\n/);
+    const mixed = await openConflict('Mixed.csv', 'text/csv', CUSTOMERS, [
+      await edited({ ...first, C9: '7.25' }),
+      semicolons,
+    ]);
+    await mixed.page.locator('[data-label=Format] label', { hasText: 'Semicolons · 12,5 · 01.03.26' }).click();
+    await mixed.page.getByTestId('merge-take').filter({ hasText: '7.25' }).click();
+    assert.equal(await mixed.page.getByRole('radiogroup').count(), 2);
+    await check(mixed.page, 'mixed');
+    await mixed.page.getByTestId('merge-show-preview').click();
+    await mixed.page.getByTestId('merge-preview').getByRole('cell', { name: '7,25', exact: true }).waitFor();
+    await mixed.page.keyboard.press('Escape');
+    await save(mixed.page, 'Mixed.csv', await edited({ ...first, ...second, C9: '7,25' }, true));
+    await close(mixed);
+  },
+);
 
 test('the window says that encodings differ, and offers whole versions', TIMEOUT, async () => {
   const excel = Buffer.concat([Buffer.from(CUSTOMERS), Buffer.from('Pérez,Köln,1,3/1/2026\n', 'latin1')]);

@@ -30,8 +30,12 @@ export function dateNotationOf(
   return { datePattern: (order === 0 ? ['d', 'm', year] : ['m', 'd', year]).join(mark), padsDates };
 }
 
+export function isSameNotation(a: ColumnNotation, b: ColumnNotation): boolean {
+  return a.decimals === b.decimals && a.datePattern === b.datePattern;
+}
+
 export function inNotation(text: string, meaning: string, from: ColumnNotation, to: ColumnNotation): string {
-  if (from.decimals === to.decimals && from.datePattern === to.datePattern) return text;
+  if (isSameNotation(from, to)) return text;
   const readings = readCell(text);
   if (readings.kind === 'other' || meaningOf(readings, from.convention) === undefined) return text;
   if (readings.kind === 'date') return from.datePattern === to.datePattern ? text : dateIn(text, meaning, to);

@@ -7,6 +7,7 @@ import type { Column } from '../../../../main/shared/merge/versions.ts';
 import type { Row } from './row-origins.ts';
 
 export interface SourceRow extends Row {
+  readonly written: string;
   readonly values: readonly string[];
   /** Each cell as it is written, with its quotes. */
   readonly sources: readonly string[];
@@ -57,7 +58,8 @@ export function sourceRows(file: string, separator: string): readonly SourceRow[
     const lineEnd = lineEndAt(text, end);
     start = end + lineEnd.length;
     const values = written.map((value) => value.replaceAll('\r\n', '\n'));
-    return { ...cellsOf(values), values, sources, lineEnd, hasStrayQuote };
+    const row = cellsOf(values);
+    return { ...row, written: row.content, values, sources, lineEnd, hasStrayQuote };
   });
 }
 

@@ -88,7 +88,9 @@ export function mergeCsv(input: MergeInput): CsvMerge | undefined {
         const passage = passages[at];
         if (passage?.is !== 'decision') return textOf(run, versionRows(run), saved);
         const text = textIn(cellFor(passage.decision));
-        const offers = [versionRows(run), ...versions.map((_, version) => versionRows(run, version)), joinedRows(run)];
+        // Rows that look alike in the base's spelling may differ in the chosen one.
+        const owners = [...spelling.versions, undefined, ...versions.keys()];
+        const offers = [...owners.map((version) => versionRows(run, version)), joinedRows(run)];
         const rows = offers.find((offer) => offer && textOf(run, offer, shown) === text);
         return textOf(
           run,

@@ -1,6 +1,6 @@
 /** Groups the aligned rows of a CSV file into passages, and writes the results that a passage can have. */
 import { passageLine, type CsvFormat } from './csv-file.ts';
-import { disputedRespellings, spelledCells, type MergedRow, type Spelling } from './csv-spelling.ts';
+import { comparedAsWritten, spelledCells, type MergedRow, type Spelling } from './csv-spelling.ts';
 import type { MeantRow } from './csv-versions.ts';
 import { alignRows, cellSources, changersOf, rowsIn, type Dispute, type Slot } from './row-slots.ts';
 
@@ -21,10 +21,7 @@ export interface RunFormat extends CsvFormat {
 }
 
 export function runsOf(base: Rows, versions: readonly Rows[], guarded: Rows): readonly Run[] {
-  const aligned = alignRows(base, versions, guarded);
-  const replaced = disputedRespellings(aligned.slots);
-  const current = (rows: Rows): Rows => rows.map((row) => replaced.get(row) ?? row);
-  const { slots, disputes } = replaced.size === 0 ? aligned : alignRows(base, versions.map(current), current(guarded));
+  const { slots, disputes } = alignRows(base, versions, { guarded, replacementsIn: comparedAsWritten });
   const kindOf = (slot: Slot<MeantRow>): unknown => disputes.get(slot) ?? changersOf(slot).join();
   const runs: Run[] = [];
   for (const slot of slots) {

@@ -2,8 +2,9 @@
  * The spellings of a CSV file: its separator, and how it writes values that all versions agree on. Versions that do not
  * contradict each other share a spelling, and one decision chooses the spelling of the result.
  */
+import { groupBy } from '../../../../main/shared/group-by.ts';
 import { cellOf, decide, DELETED_CELL, type Cell } from '../../../../main/shared/merge/decision.ts';
-import { inNotation } from './cell-notation.ts';
+import { inNotation, isSameNotation } from './cell-notation.ts';
 import { meantRow, type CsvVersion, type Dialect, type MeantRow } from './csv-versions.ts';
 import { t } from './messages.ts';
 import type { RowDecision } from './row-decision.ts';
@@ -37,43 +38,59 @@ export interface SpellingChoice {
 }
 
 const BASE = -1;
-/** Begins a meaning that is the cell's exact text. */
-const LITERAL = '=';
+/** Appends a cell's text to its meaning, so that the cell equals only those that are written alike. */
+const AS_WRITTEN = '\0';
 const EXAMPLES_MAX = 3;
 const SEPARATOR_NAMES: Readonly<Record<string, string>> = { ',': 'comma', ';': 'semicolon', '\t': 'tab' };
 
 /**
- * A respelling that no program made may be an edit, such as release `1.1` to `1.10`. If another version changes that cell
- * or removes its row, the cell is compared by its text, so that the two changes are a dispute.
+ * Any new spelling may be an edit, such as release `1.1` to `1.10`. If versions write different texts into a cell, or one
+ * removes its row, the cell is therefore compared by its text. Versions that only respell it are left to the decision
+ * about spelling.
  * @returns the replacement of each row with such a cell.
  */
-export function disputedRespellings(slots: Slots): ReadonlyMap<MeantRow, MeantRow> {
+export function comparedAsWritten(slots: Slots): ReadonlyMap<MeantRow, MeantRow> {
+  const inserted = new Set(
+    slots.flatMap(({ base, rows }) => (base ? [] : rows.flatMap((row, version) => (row ? version + row.written : [])))),
+  );
+  const apart = respelledApart(slots);
   const replaced = new Map<MeantRow, MeantRow>();
-  for (const version of slots[0]?.rows.keys() ?? []) {
-    for (const { slot, row, column } of manualRespellings(slots, version)) {
-      if (column === undefined || row.dialect.separator !== slot.base?.dialect.separator) continue;
-      if (slot.rows.every((other) => other && meaningAt(other, column) === meaningAt(row, column))) continue;
-      const latest = replaced.get(row) ?? row;
-      const meanings = row.values.map((value, at) => (at === column ? LITERAL + value : meaningAt(latest, at)));
+  for (const { base, rows } of slots) {
+    if (base === undefined) continue;
+    const changed = rows.filter((row) => row !== undefined).filter(({ written }) => written !== base.written);
+    for (const row of changed) {
+      const isRemoved = rows.some((other, version) => other === undefined && !inserted.has(version + row.written));
+      const isLiteral = (text: string, column: number): boolean => {
+        if (text === textAt(base, column)) return false;
+        const rivals = changed.filter((other) => ![text, textAt(base, column)].includes(textAt(other, column)));
+        const isEdit = (one: MeantRow): boolean => meaningAt(one, column) !== meaningAt(base, column);
+        return isEdit(row) ? rivals.length > 0 : isRemoved || apart.has(row) || rivals.some(isEdit);
+      };
+      if (!row.values.some(isLiteral)) continue;
+      const meanings = row.values.map(
+        (text, at) => meaningAt(row, at) + (isLiteral(text, at) ? AS_WRITTEN + text : ''),
+      );
       replaced.set(row, meantRow(row, meanings, row.dialect));
     }
   }
   return replaced;
 }
 
-/** A version's only respelling, or those that spare similar cells of their column. A program respells them all. */
-function manualRespellings(slots: Slots, version: number): readonly Respelling[] {
-  const all = [...allRespellings(slots, version, BASE)];
-  if (all.length < 2) return all;
-  const shapeOf = (text: string, column: number): string => `${column}:${text.replaceAll(/[1-9]/g, '9')}`;
-  const spared = new Set(
-    slots.flatMap(({ base, rows }) =>
-      (base?.values ?? []).flatMap((text, at) => (text === rows[version]?.values[at] ? shapeOf(text, at) : [])),
-    ),
-  );
-  return all.filter(
-    ({ slot, column }) => column !== undefined && spared.has(shapeOf(slot.base?.values[column] ?? '', column)),
-  );
+/**
+ * If several versions respell cells, no single spelling has all of them. Returns the respelled rows of each version that
+ * keeps the base's notation and shares no respelled cell with another version.
+ */
+function respelledApart(slots: Slots): ReadonlySet<MeantRow> {
+  const versions = (slots[0]?.rows ?? []).map((_, version) => [...allRespellings(slots, version, BASE)]);
+  if (versions.filter(({ length }) => length > 0).length < 2) return new Set();
+  const bySlot = groupBy(versions.flat(), ({ slot }) => slot);
+  const isOwn = ({ slot, row, column }: Respelling): boolean => {
+    const [from, to] = [slot.base, row].map((one) => one?.dialect.columns[column ?? -1]);
+    const isShared = bySlot.get(slot)?.some((other) => other.row !== row && other.column === column) === true;
+    const hasSeparator = row.dialect.separator === slot.base?.dialect.separator;
+    return hasSeparator && !isShared && from !== undefined && to !== undefined && isSameNotation(from, to);
+  };
+  return new Set(versions.flatMap((all) => (all.every(isOwn) ? all.map(({ row }) => row) : [])));
 }
 
 /** The base's spelling is first. */
@@ -165,8 +182,8 @@ export function spelledCells(
 function convertedCell(row: MeantRow, column: number, { separator, columns }: Dialect) {
   const [text, source] = [row.values[column] ?? '', row.sources[column] ?? ''];
   const [from, to] = [row.dialect.columns[column], columns[column]];
-  const meaning = meaningAt(row, column);
-  const value = from && to && !meaning.startsWith(LITERAL) ? inNotation(text, meaning, from, to) : text;
+  const [meaning = ''] = meaningAt(row, column).split(AS_WRITTEN);
+  const value = from && to ? inNotation(text, meaning, from, to) : text;
   if (value === text && row.dialect.separator === separator) return { value, source };
   const needsQuotes = value.includes(separator) || /["\r\n]/.test(value);
   return { value, source: needsQuotes ? `"${value.replaceAll('"', '""')}"` : value };
@@ -220,6 +237,10 @@ function rowsWith(slot: Slot<MeantRow> | undefined, { versions }: Spelling): rea
 
 function rowOf(slot: Slot<MeantRow>, version: number): MeantRow | undefined {
   return version === BASE ? slot.base : slot.rows[version];
+}
+
+function textAt({ values }: MeantRow, column: number): string {
+  return values[column] ?? '';
 }
 
 function meaningAt({ cells }: MeantRow, column: number): string {

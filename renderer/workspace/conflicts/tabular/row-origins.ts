@@ -5,6 +5,8 @@ import { hunks } from '../../../../main/shared/merge/text-diff.ts';
 export interface Row {
   /** Equal for rows with the same values, however they are quoted or spaced. */
   readonly content: string;
+  /** Tells rows with equal content apart by the spelling of their values. */
+  readonly written?: string;
   /** The values by column, without empty cells. */
   readonly cells: ReadonlyMap<string, string>;
   /** Rows with one name that several versions add are a question. */
@@ -27,7 +29,7 @@ export function originsOf(base: readonly Row[], rows: readonly Row[]): readonly 
   const origins: (number | undefined)[] = [];
   const [before, after]: [ChangedRow[], ChangedRow[]] = [[], []];
   const end = { at: base.length, removed: 0, to: rows.length, added: 0 };
-  for (const [hunk, { at, removed, to, added }] of [...hunks(contentsOf(base), contentsOf(rows)), end].entries()) {
+  for (const [hunk, { at, removed, to, added }] of [...hunks(keysOf(base, rows), keysOf(rows, base)), end].entries()) {
     while (origins.length < to) origins.push(at - to + origins.length);
     for (const [offset, row] of base.slice(at, at + removed).entries())
       before.push({ row, index: at + offset, hunk, offset });
@@ -47,6 +49,12 @@ export function originsOf(base: readonly Row[], rows: readonly Row[]): readonly 
 
 export function contentsOf(rows: readonly Row[]): readonly string[] {
   return rows.map(({ content }) => content);
+}
+
+/** A row that the other list spells alike matches only that row, so that `1.1` is not taken for its neighbour `1.10`. */
+function keysOf(rows: readonly Row[], others: readonly Row[]): readonly string[] {
+  const spelled = new Set(others.map(({ written }) => written));
+  return rows.map(({ content, written }) => (written !== undefined && spelled.has(written) ? `=${written}` : content));
 }
 
 /** The pairs of similar rows, best first. */

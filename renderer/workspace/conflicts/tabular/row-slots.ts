@@ -34,15 +34,27 @@ export interface Alignment<R extends Row> {
   readonly disputes: ReadonlyMap<Slot<R>, Dispute<R>>;
 }
 
-/** @param guarded Rows whose slots are one dispute, even if only one version changes them. */
+interface Rules<R extends Row> {
+  /** Rows whose slots are one dispute, even if only one version changes them. */
+  readonly guarded?: readonly R[];
+  /** Returns rows to compare in place of some of the versions' aligned rows. */
+  readonly replacementsIn?: (slots: readonly Slot<R>[]) => ReadonlyMap<R, R>;
+  /** Rows that a version inserts together stay together. Runs that share only some rows are then a dispute. */
+  readonly keepsRuns?: boolean;
+}
+
 export function alignRows<R extends Row>(
   base: readonly R[],
   versions: readonly (readonly R[])[],
-  guarded: readonly R[] = [],
+  rules: Rules<R> = {},
 ): Alignment<R> {
-  const grid = new Grid(base, versions);
-  const slots = grid.slots();
-  const links = [...grid.links, ...namesakesIn(slots), guarded];
+  const grid = new Grid(base, versions, rules.keepsRuns === true);
+  const aligned = grid.slots();
+  const replaced = rules.replacementsIn?.(aligned);
+  const current = (row: R): R => replaced?.get(row) ?? row;
+  const slots = aligned.map((slot) => ({ ...slot, rows: slot.rows.map((row) => row && current(row)) }));
+  const guarded = (rules.guarded ?? []).map(current);
+  const links = [...grid.links().map((rows) => rows.map(current)), ...namesakesIn(slots), guarded];
   const disputes = new Map<Slot<R>, Dispute<R>>();
   for (const group of groupsOf(slots, links)) {
     const isGuarded = group.flatMap(rowsIn).some((row) => guarded.includes(row));
@@ -78,16 +90,25 @@ export function cellSources<R extends Row>({ slots: [slot, other] }: Dispute<R>)
   return new Set(sources.values()).size > 1 ? sources : undefined;
 }
 
+/** Rows that one version inserts together. */
+interface Run<R extends Row> {
+  readonly version: number;
+  readonly rows: readonly R[];
+  readonly slots: readonly Slot<R>[];
+}
+
 class Grid<R extends Row> {
-  /** Each list has rows that may be versions of each other. */
-  readonly links: (readonly R[])[] = [];
+  readonly #links: (readonly R[])[] = [];
+  /** The runs of inserted rows by position; `undefined` if their rows are independent. */
+  readonly #runs: Map<number, Run<R>[]> | undefined;
   readonly #base: readonly R[];
   readonly #width: number;
   readonly #kept: readonly Slot<R>[];
   /** The slots of inserted rows, by position. */
   readonly #gaps = new Map<number, readonly Slot<R>[]>();
 
-  constructor(base: readonly R[], versions: readonly (readonly R[])[]) {
+  constructor(base: readonly R[], versions: readonly (readonly R[])[], keepsRuns: boolean) {
+    this.#runs = keepsRuns ? new Map() : undefined;
     this.#base = base;
     this.#width = versions.length;
     this.#kept = base.map((row, at) => this.#emptySlot(at, row));
@@ -97,6 +118,21 @@ class Grid<R extends Row> {
   slots(): readonly Slot<R>[] {
     const gap = (at: number): readonly Slot<R>[] => this.#gaps.get(at) ?? [];
     return [...gap(0), ...this.#kept.flatMap((slot, at) => [slot, ...gap(at + 1)])];
+  }
+
+  /** Each list has rows that may be versions of each other, or a run with a row that another version inserts too. */
+  links(): readonly (readonly R[])[] {
+    const runs = [...(this.#runs?.values() ?? [])].flat();
+    const inserted = runs.flatMap(({ version, rows }) => rows.map(({ content }) => ({ version, content })));
+    const shared = new Set(
+      [...groupBy(inserted, ({ content }) => content)].flatMap(([content, all]) =>
+        all.some(({ version }) => version !== all[0]?.version) ? content : [],
+      ),
+    );
+    return [
+      ...this.#links,
+      ...runs.map(({ rows }) => rows).filter((rows) => rows.some((one) => shared.has(one.content))),
+    ];
   }
 
   #add(version: number, rows: readonly R[]): void {
@@ -110,13 +146,14 @@ class Grid<R extends Row> {
       const fresh = inserted.filter((_, offset) => origins[to + offset] === undefined);
       // A single rewritten row takes the slot of the row that it replaces.
       if ([removed, added, gone.length, fresh.length].every((count) => count === 1)) continue;
-      if (gone.length > 0 && fresh.length > 0) this.links.push([...gone, ...fresh]);
+      if (gone.length > 0 && fresh.length > 0) this.#links.push([...gone, ...fresh]);
       for (const [offset, row] of inserted.entries()) {
         const moved = base[origins[to + offset] ?? -1];
-        if (moved !== undefined) this.links.push([moved, row]);
+        if (moved !== undefined) this.#links.push([moved, row]);
       }
       fill(this.#kept.slice(done, at), version, rows.slice(doneTo, to));
-      this.#insert(at + removed, version, inserted);
+      if (this.#runs === undefined) this.#insert(at + removed, version, inserted);
+      else this.#insertRun(this.#runs, at + removed, version, inserted);
       [done, doneTo] = [at + removed, to + added];
     }
     fill(this.#kept.slice(done), version, rows.slice(doneTo));
@@ -136,6 +173,17 @@ class Grid<R extends Row> {
       return [...shared, ...slots.slice(at, done), ...own];
     });
     this.#gaps.set(position, united);
+  }
+
+  /** Only equal runs that several versions insert at one position share their slots. */
+  #insertRun(runs: Map<number, Run<R>[]>, position: number, version: number, rows: readonly R[]): void {
+    const earlier = runs.get(position) ?? [];
+    const content = contentsOf(rows).join('\n');
+    const equal = earlier.find((run) => contentsOf(run.rows).join('\n') === content);
+    const slots = equal?.slots ?? rows.map(() => this.#emptySlot(position));
+    fill(slots, version, rows);
+    runs.set(position, [...earlier, { version, rows, slots }]);
+    if (equal === undefined) this.#gaps.set(position, [...(this.#gaps.get(position) ?? []), ...slots]);
   }
 
   #emptySlot(at: number, base?: R): Slot<R> {

@@ -125,8 +125,8 @@ test('a respelling of rows that nobody else changed stays in those rows, without
 });
 
 test('changes to different cells of a row are offered together', () => {
-  const read = csv('k,m,n a,red,1.50', 'k;m;n a;blue;1,5', 'k;m;n a;red;2,5');
-  assert.equal(oneClickResult(mergeModel(read)), file('k;m;n a;blue;2,5'));
+  const read = csv('k,m,n,p a,red,1,1.50', 'k;m;n;p a;blue;1;1,5', 'k;m;n;p a;red;2;1,5');
+  assert.equal(oneClickResult(mergeModel(read)), file('k;m;n;p a;blue;2;1,5'));
 });
 
 test('a number that both change alike is still a question, however they spell it', () => {
@@ -143,8 +143,9 @@ test('a typed row is saved in the chosen spelling', () => {
 for (const [before, one, other] of [
   ['1.1', '1.10', '1.2'],
   ['1.200', '1200', '1.300'],
+  ['1.1', '1.20', '1.2'],
 ])
-  test(`a version’s only respelling, ${before} to ${one}, is an edit if another changes that cell`, () => {
+  test(`${before} to ${one} is a question if another version writes ${other}`, () => {
     const rows = (value: string) => `k,v,c a,${value},x b,2,y`;
     const model = mergeModel(csv(rows(before!), rows(one!), rows(other!)));
     const [question, ...others] = askedIn(model);
@@ -186,6 +187,7 @@ test('one swap of day and month is an edit, and changes the meaning of no other 
 for (const [name, edited, other] of [
   ['removes its row', 'a,1.10 b,2.1 c,3.4 d,5', 'b,2.1 c,3.4 d,5'],
   ['moves its row', 'a,1.10 b,2.1 c,3.4 d,5', 'b,2.1 c,3.4 d,5 a,1.1'],
+  ['changes a cell of a respelled column', 'a,1.10 b,2.10 c,3.40 d,5', 'a,1.2 b,2.1 c,3.4 d,5'],
   ['changes one of two such cells', 'a,1.10 b,2.10 c,3.4 d,5', 'a,1.2 b,2.1 c,3.4 d,5'],
 ])
   test(`1.1 to 1.10 is an edit if another version ${name}`, () => {
@@ -195,6 +197,35 @@ for (const [name, edited, other] of [
       ['Row 2'],
     );
   });
+
+for (const [name, rows, result] of [
+  ['respellings of different cells', ['a,1.1 b,2.1', 'a,1.10 b,2.1', 'a,1.1 b,2.10'], 'a,1.10 b,2.10'],
+  [
+    'a respelled number, and new dates elsewhere',
+    ['a,1.1, b,2,2026-03-25', 'a,1.10, b,2,2026-03-25', 'a,1.1, b,2,3/25/26'],
+    'a,1.10, b,2,3/25/26',
+  ],
+  ['removals of 1.1 and of its neighbour 1.10', ['a,1.1 a,1.10 b,2', 'a,1.10 b,2', 'a,1.1 b,2'], 'b,2'],
+  ['an edit, and a move that respells alike', ['a,1.50 b,2 c,3', 'a,1.5 b,2 c,4', 'b,2 c,3 a,1.5'], 'b,2 c,4 a,1.5'],
+] as const)
+  test(`${name} merge without a question`, () => {
+    const [base, ...versions] = rows.map((one) => `k,v ${one}`);
+    assert.equal(oneClickResult(mergeModel(csv(base!, ...versions))), file(`k,v ${result}`));
+  });
+
+test('a cell that one version respelled and another changed is saved in the chosen format', () => {
+  const model = mergeModel(csv('k,n a,1.1 b,2.5', 'k;n a;1,10 b;2,5', 'k,n a,1.2 b,2.5'));
+  const [formats = [], rows = []] = askedIn(model).map((question) => optionsOf(model, question));
+  assert.deepEqual(
+    formats.flatMap((format) =>
+      rows.map(({ choices }) => computeMergeOutcome(model, { ...format.choices, ...choices }).preview),
+    ),
+    [
+      ...['1,10', '1,2', '1,1'].map((n) => `k;n a;${n} b;2,5`),
+      ...['1.10', '1.2', '1.1'].map((n) => `k,n a,${n} b,2.5`),
+    ].map(file),
+  );
+});
 
 test('dates that never reveal the order of day and month can be respelled', () => {
   const read = csv('k,d,n a,03/01/2026,1 b,04/01/2026,2', 'k,d,n a,3/1/26,1 b,4/1/26,8', 'k,d,n a,3/1/26,7 b,4/1/26,2');
