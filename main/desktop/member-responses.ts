@@ -3,6 +3,7 @@ import * as v from 'valibot';
 import { parseJsonOrNull, parseOrNull } from '../base/formats/parse.ts';
 import { titleOfRow } from '../shared/meaning/rows.ts';
 import { autoMerge } from '../shared/merge/auto-merge.ts';
+import { multiValueColumns } from '../shared/merge/list-merge.ts';
 import { periodsOf } from '../shared/merge/periods.ts';
 import type { Waiting } from './quit-plan.ts';
 import type { DesktopFacts, MemberPhase } from './tray-model.ts';
@@ -149,9 +150,10 @@ export function needsManualMerge(answer: unknown, schema: unknown, key?: string)
   const { siblings, base, baseIsOld, movedTo } = parsed.output;
   // The member carries a late edit over to the moved note.
   if (movedTo !== undefined) return false;
-  const periods = periodsOf(parseOrNull(calendarsSchema, schema) ?? undefined);
+  const table = parseOrNull(calendarsSchema, schema) ?? undefined;
+  const [specs, periods] = [multiValueColumns(table?.columns ?? []), periodsOf(table)];
   return (
-    siblings.length > 1 && autoMerge(siblings, baseIsOld === true ? undefined : base, [], periods, key) === undefined
+    siblings.length > 1 && autoMerge(siblings, baseIsOld === true ? undefined : base, specs, periods, key) === undefined
   );
 }
 

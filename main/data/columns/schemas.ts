@@ -1,10 +1,11 @@
 /** Reads and writes the schemas in the bucket `.ringleaf-columns`, whose keys are the names of folders. */
 import { COLUMNS_BUCKET, type Store } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
-import type { SchemaChange, TableSchema } from '../../contract/index.ts';
+import type { ColumnSpec, SchemaChange, TableSchema } from '../../contract/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { listPages } from '../../base/engine/every-key.ts';
 import { EMPTY_SCHEMA } from '../../shared/columns/changes.ts';
+import { multiValueColumns } from '../../shared/merge/list-merge.ts';
 import { type Period, periodsOf } from '../../shared/merge/periods.ts';
 import type { Access } from '../../base/engine/register-bucket.ts';
 import { isSetUp } from '../../base/engine/internal-buckets.ts';
@@ -29,9 +30,21 @@ export async function readSchema(engine: KeyEngine, bucket: string, access: Acce
   return tableSchemaOf((await SCHEMAS.read(engine, bucket, access)).registers);
 }
 
-/** The periods of a folder's calendars. A schema that cannot be read has none. */
+/** The part of a folder's schema that decides whether two versions merge. */
+export interface MergeRules {
+  readonly periods: readonly Period[];
+  readonly specs: readonly ColumnSpec[];
+}
+
+/** A schema that cannot be read has no rules. */
+export async function readMergeRules(engine: KeyEngine, bucket: string): Promise<MergeRules> {
+  const schema = isSetUp(engine, COLUMNS_BUCKET) ? await unlessRefused(readSchema(engine, bucket)) : undefined;
+  return { periods: periodsOf(schema), specs: multiValueColumns(schema?.columns ?? []) };
+}
+
+/** The periods of a folder's calendars. */
 export async function readPeriods(engine: KeyEngine, bucket: string): Promise<readonly Period[]> {
-  return isSetUp(engine, COLUMNS_BUCKET) ? periodsOf(await unlessRefused(readSchema(engine, bucket))) : [];
+  return (await readMergeRules(engine, bucket)).periods;
 }
 
 /**

@@ -1,7 +1,7 @@
 /** The content that an undelete restores. A record has several last versions if it was deleted twice, or in a conflict. */
 import type { ReadSibling } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
-import { readPeriods } from '../columns/schemas.ts';
+import { readMergeRules } from '../columns/schemas.ts';
 import { mergedOf, sharedBase, tracedRounds } from '../moves/late/merge-base.ts';
 import { isSame } from '../moves/moving/writes.ts';
 import type { MovePorts } from '../moves/ports.ts';
@@ -23,10 +23,10 @@ export async function mergeLastVersions(
   const records = await Promise.all(versions.map((one) => counted(ports, name, one, siblings)));
   const values = records.map((one) => ({ ...aligned(one, records), name }));
   const left = new Map(values.map(({ version }) => [version.dot, version]));
-  const periods = await readPeriods(ports.keys.engine, name.bucket);
+  const rules = await readMergeRules(ports.keys.engine, name.bucket);
   for (const { of, base } of (values.length > 1 && (await tracedRounds(ports, values))) || []) {
     const [a, b] = of.map((dot) => left.get(dot));
-    const merged = a && b && mergedOf(a, b, base, true, { periods, key: name.key });
+    const merged = a && b && mergedOf(a, b, base, true, { ...rules, key: name.key });
     if (a === undefined || b === undefined || merged === undefined) break;
     left.set(a.dot, { ...a, value: merged.value, contentType: merged.contentType }).delete(b.dot);
   }

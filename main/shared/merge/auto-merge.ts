@@ -10,6 +10,7 @@ import type { ColumnSpec } from '../../contract/data/tables.ts';
 import { withCurrentNames } from '../columns/renamed-record.ts';
 import { bodyFieldOf } from './body-field.ts';
 import { ABSENT, type Cell, type Decision } from './decision.ts';
+import { multiValueColumns } from './list-merge.ts';
 import { modelOf, buildMergedText, UNDECLARED, type MergeModel } from './merge-model.ts';
 import type { Period } from './periods.ts';
 import { groupAgreeing } from './stocktakings.ts';
@@ -72,7 +73,7 @@ export function automaticModelOf(
   );
   return modelOf(
     { kind, key, columns, base: columnOf(before, kind) },
-    { ...UNDECLARED, body: bodyFieldOf(specs), periods },
+    { ...UNDECLARED, body: bodyFieldOf(specs), multiValue: multiValueColumns(specs), periods },
   );
 }
 

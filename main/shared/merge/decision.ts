@@ -13,8 +13,8 @@ import type { ColumnSpec } from '../../contract/data/tables.ts';
 import { canonical, type Json } from './json-value.ts';
 
 export type Cell =
-  /** `text` is the JSON as the user typed it, such as `15.00`. */
-  | { readonly is: 'value'; readonly value: Json; readonly text?: string }
+  /** `text` is the JSON as somebody typed it, such as `15.00`. A literal cell is compared and shown by that text. */
+  | { readonly is: 'value'; readonly value: Json; readonly text?: string; readonly isLiteral?: true }
   /** This version has no such field. */
   | { readonly is: 'absent' }
   /** This version deletes the whole key. */
@@ -82,6 +82,8 @@ export interface Decision {
   readonly declared?: DeclaredField;
   /** A count's base plus every version's difference from it. It is offered, but never chosen automatically. */
   readonly sum?: number;
+  /** An array with every version's inserted entries, if they share only some. It is never chosen automatically. */
+  readonly wholeRuns?: Cell;
   /** The ids of the decisions about a start and an end that are one question. Both decisions have it. */
   readonly period?: { readonly start: string; readonly end: string };
   readonly cause?: Cause;
@@ -106,7 +108,8 @@ export function sameCell(a: Cell, b: Cell): boolean {
 }
 
 export function cellKey(cell: Cell): string {
-  return cell.is === 'value' ? `=${canonical(cell.value)}` : cell.is;
+  if (cell.is !== 'value') return cell.is;
+  return cell.isLiteral === true ? `'${cell.text}` : `=${canonical(cell.value)}`;
 }
 
 /** Ignores deleted columns: keeping or deleting the key is a separate decision. */

@@ -26,13 +26,14 @@ export class FormatLaw {
   readonly #base: Lines;
   readonly #versions: readonly Lines[];
   readonly #syntax: Syntax;
-  readonly #isJson: boolean;
+  /** Whether every version is JSON. */
+  readonly isJson: boolean;
 
   constructor(base: Lines, versions: readonly Lines[], syntax: Syntax) {
     this.#base = base;
     this.#versions = versions;
-    this.#isJson = versions.every(isJson);
-    this.#syntax = this.#isJson ? 'mappings' : syntax;
+    this.isJson = versions.every(isJson);
+    this.#syntax = this.isJson ? 'mappings' : syntax;
   }
 
   accepts(result: Lines): boolean {
@@ -91,7 +92,7 @@ export class FormatLaw {
 
   /** Blocks have no identity, so the invalid ones that the merge has made are counted against those it has replaced. */
   #keepsJson(result: Lines): boolean {
-    if (this.#isJson) return isJson(result);
+    if (this.isJson) return isJson(result);
     const invalid = invalidBlocksIn(result);
     if (invalid.size === 0) return true;
     const base = invalidBlocksIn(this.#base);
@@ -127,6 +128,12 @@ function invalidBlocksIn(lines: Lines): ReadonlySet<string> {
       .map((code) => code.map((line) => line.trimEnd()).join('\n'))
       .filter((code) => /^\s*[[{]/.test(code) && !isJson([code])),
   );
+}
+
+/** The entry of a JSON array that a line holds; `undefined` for any other line. */
+export function arrayEntryIn(line: string): string | undefined {
+  const entry = line.trim().replace(/,$/, '');
+  return isJson([entry]) ? entry : undefined;
 }
 
 function isJson(lines: Lines): boolean {

@@ -37,8 +37,9 @@ import {
   type Json,
   type JsonObject,
 } from './json-value.ts';
-import { collectArrayEntries, joinedList, joinedOrder } from './list-merge.ts';
+import { collectArrayEntries, joinedList, joinedOrder, listWithWholeRuns, multiValueColumns } from './list-merge.ts';
 import { movedApart, withOtherNumbers } from './merge-law.ts';
+import { hasContestedNotation, sourceFinderOf, type SourceFinder } from './number-notation.ts';
 import { type Period, withPeriodsAsked } from './periods.ts';
 import { splitLinesWithEndings } from './text-diff.ts';
 import { buildText, decisionsAmong, joinedTexts, mergeText, textIn, type Passage } from './text-merge.ts';
@@ -53,11 +54,15 @@ export interface Fields {
   readonly declared: ReadonlyMap<string, DeclaredField>;
   /** The field that merges as a note does. Default: the body that `declared` implies. */
   readonly body?: string;
+  /** The columns of several values, whose entries are independent. Default: those of `declared`. */
+  readonly multiValue?: readonly ColumnSpec[];
   readonly periods?: readonly Period[] | undefined;
 }
 
 interface Path extends Fields {
   readonly names: readonly string[];
+  /** The source texts of the base and of each column. */
+  readonly sources: { readonly base: SourceFinder; readonly columns: readonly SourceFinder[] };
   /** Every change below this path is left to the user. */
   readonly isAsked?: boolean;
   /** Entries that one version moved to another list while another version removed them or moved them elsewhere. */
@@ -101,10 +106,14 @@ export function mergeJson(input: MergeInput, fields: Fields): Tree {
 function walkRecord(input: MergeInput, fields: Fields): Tree {
   const cells = input.columns.map((column) => (column.deleted ? DELETED_CELL : cellOf(column.json)));
   const base = input.base === undefined ? undefined : input.base.deleted ? ABSENT : cellOf(input.base.json);
-  const root = { ...fields, body: fields.body ?? bodyFieldOf(specsOf(fields.declared)), names: [] };
+  const sources = {
+    base: sourceFinderOf(input.base?.value ?? ''),
+    columns: input.columns.map(({ value }) => sourceFinderOf(value)),
+  };
+  const root = { ...fields, body: fields.body ?? bodyFieldOf(specsOf(fields.declared)), names: [], sources };
   const tree = walk(root, { base, cells });
   if (base?.is !== 'value') return tree;
-  const result = buildJson(tree, (decision) => joinedOf(decision.verdict) ?? decision.base ?? ABSENT);
+  const result = buildJson(tree, (one) => joinedOf(one.verdict) ?? one.wholeRuns ?? one.base ?? ABSENT);
   const versions = living({ base, cells }).map(entriesOf);
   const moved = new Set(movedApart({ base: entriesOf(base), versions, result: entriesOf(result) }));
   return moved.size === 0 ? tree : walk({ ...root, moved }, { base, cells });
@@ -166,12 +175,40 @@ function walk(path: Path, versions: Versions): Tree {
   if (verdict === 'same') return { is: 'settled', cell: living(versions)[0] ?? versions.base ?? ABSENT };
   const tree = walkBody(path, versions, verdict) ?? walkObject(path, versions) ?? walkRows(path, versions);
   if (tree !== undefined) return tree;
+  const literal = withContestedNotation(path, versions);
+  if (literal !== undefined) {
+    const why = versions.cells.some(({ is }) => is === 'absent') ? 'edited-removed' : 'changed-differently';
+    return { is: 'decision', decision: decisionAt(path, 'field', literal, { state: 'choose', why }) };
+  }
+  const wholeRuns = verdict.state === 'choose' ? wholeRunsOf(path, versions) : undefined;
+  if (wholeRuns !== undefined)
+    return { is: 'decision', decision: { ...decisionAt(path, 'field', versions, verdict), wholeRuns } };
   const own = fieldVerdict(versions, verdict, declaredAt(path));
   const { moved } = path;
   const isAsked =
     path.isAsked === true ||
     (moved !== undefined && versions.cells.flatMap(entriesOf).some((entry) => moved.has(entry)));
   return { is: 'decision', decision: decisionAt(path, 'field', versions, isAsked ? interdependent(own) : own) };
+}
+
+/** The versions as they are written, if one respells a number that another changes or removes. */
+function withContestedNotation({ names, sources }: Path, { base, cells }: Versions): Versions | undefined {
+  if (base?.is !== 'value' || (typeof base.value !== 'number' && typeof base.value !== 'object')) return undefined;
+  const before = sources.base(names) ?? '';
+  const texts = sources.columns.map((sourceAt) => sourceAt(names) ?? '');
+  const livingTexts = texts.filter((_, column) => cells[column]?.is !== 'deleted');
+  if (!hasContestedNotation(before, livingTexts)) return undefined;
+  const literal = (cell: Cell, text = ''): Cell => (cell.is === 'value' ? { ...cell, text, isLiteral: true } : cell);
+  return { base: literal(base, before), cells: cells.map((cell, column) => literal(cell, texts[column])) };
+}
+
+function wholeRunsOf(path: Path, versions: Versions): Cell | undefined {
+  const { names, declared, multiValue = multiValueColumns(specsOf(declared)) } = path;
+  const isColumn = names.length === 1 && multiValue.some(({ field }) => field === names[0]);
+  if (versions.base?.is !== 'value' || isColumn) return undefined;
+  const values = living(versions).map((cell) => (cell.is === 'value' ? cell.value : null));
+  const list = listWithWholeRuns(versions.base.value, values);
+  return list === undefined ? undefined : cellOf(list);
 }
 
 function entriesOf(cell: Cell): readonly string[] {

@@ -9,6 +9,7 @@
  *
  * Lines are taken whole. The result is a proposal, which callers check with merge-law.ts.
  */
+import { groupBy } from '../group-by.ts';
 import { unitedInsertions } from './insertions.ts';
 import { bareLine } from './line-ends.ts';
 import { isBlankLine, isItem, unticked } from './outline.ts';
@@ -33,6 +34,36 @@ interface SharedEdit extends Edit {
  * @returns `undefined` if edits overlap.
  */
 export function mergeLines(base: Lines, sides: readonly Lines[], above = ''): Lines | undefined {
+  const edits = sharedEditsOf(base, sides);
+  return haveClash(base, edits) ? undefined : applied(base, edits, above, unitedInsertions);
+}
+
+/**
+ * Entries that somebody inserts into an array together may have a meaning only together, as `--exclude` and `tmp` do.
+ * If the runs of different sides share only some entries, this merges the sides with each run whole.
+ * @param entryOf Returns `undefined` for a line that is no entry.
+ * @returns `undefined` if there are no such runs, or if edits overlap.
+ */
+export function withWholeRuns(
+  base: Lines,
+  sides: readonly Lines[],
+  entryOf: (line: string) => string | undefined,
+): Lines | undefined {
+  const edits = sharedEditsOf(base, sides);
+  const entries = edits
+    .filter(({ at, end, lines }) => lines.length > end - at)
+    .flatMap((edit) => edit.lines.map((line) => ({ edit, entry: entryOf(line) })));
+  const texts = new Map(edits.map((edit) => [edit, edit.lines.map(bareLine).join('\n')]));
+  const sharesSome = [...groupBy(entries, ({ entry }) => entry)].some(([entry, all]) => {
+    const parties = [...new Map(all.map(({ edit }) => [edit.sides.join(), edit.sides])).values()];
+    const areApart = parties.some((one) => parties.some((other) => !one.some((side) => other.includes(side))));
+    return entry !== undefined && areApart && new Set(all.map(({ edit }) => texts.get(edit))).size > 1;
+  });
+  return sharesSome && !haveClash(base, edits) ? applied(base, edits, '', (blocks) => blocks.flat()) : undefined;
+}
+
+/** The distinct edits of all sides, by position. */
+function sharedEditsOf(base: Lines, sides: readonly Lines[]): readonly SharedEdit[] {
   const distinct = new Map<string, SharedEdit>();
   for (const [index, side] of sides.entries()) {
     for (const edit of editsOf(base, side)) {
@@ -42,15 +73,18 @@ export function mergeLines(base: Lines, sides: readonly Lines[], above = ''): Li
       distinct.set(id, shared);
     }
   }
-  const edits = [...distinct.values()].sort((a, b) => a.at - b.at);
+  return [...distinct.values()].sort((a, b) => a.at - b.at);
+}
+
+function haveClash(base: Lines, edits: readonly SharedEdit[]): boolean {
   let touching: readonly SharedEdit[] = [];
   for (const edit of edits) {
     touching = touching.filter(({ end }) => end >= edit.at);
     if (touching.some((other) => !other.sides.some((side) => edit.sides.includes(side)) && clashes(base, edit, other)))
-      return undefined;
+      return true;
     touching = [...touching, edit];
   }
-  return applied(base, edits, above);
+  return false;
 }
 
 /** Whether several sides add different lines at one position, where only the order of the sides orders them. */
@@ -103,7 +137,12 @@ function isCutOff(base: Lines, { at, lines }: Edit, other: Edit): boolean {
   return isInside || (deleted.some(isBlankLine) && neighbours.every((line = '') => !isBlankLine(line)));
 }
 
-function applied(base: Lines, edits: readonly Edit[], above: string): Lines | undefined {
+function applied(
+  base: Lines,
+  edits: readonly Edit[],
+  above: string,
+  unite: typeof unitedInsertions,
+): Lines | undefined {
   const slots: Lines[] = base.map((line) => [line]);
   const gaps = Array.from({ length: base.length + 1 }, (): Lines[] => []);
   for (const { at, end, lines } of edits) {
@@ -118,7 +157,7 @@ function applied(base: Lines, edits: readonly Edit[], above: string): Lines | un
   const parts: Lines[] = [];
   let previous = above;
   for (const [index, blocks] of gaps.entries()) {
-    const inserted = blocks.length < 2 ? blocks.flat() : unitedInsertions(blocks, previous);
+    const inserted = blocks.length < 2 ? blocks.flat() : unite(blocks, previous);
     if (inserted === undefined) return undefined;
     const slot = slots[index] ?? [];
     parts.push(inserted, slot);

@@ -1,6 +1,8 @@
 /** Merges JSON arrays entry by entry, as the items of a list in a note are merged. */
+import type { ColumnSpec } from '../../contract/data/tables.ts';
+import { declaredKind } from '../fields/column-types.ts';
 import { canonical, isArray, isObject, member, type Json } from './json-value.ts';
-import { mergeLines } from './line-merge.ts';
+import { mergeLines, withWholeRuns } from './line-merge.ts';
 import { unlawfulLines } from './merge-law.ts';
 import { hunks } from './text-diff.ts';
 
@@ -12,6 +14,24 @@ export function joinedList(base: Json, values: readonly Json[]): Json | undefine
   if (!base.some(isObject) && lists.some((list) => isReplaced(before, list))) return undefined;
   const entries = new Map([...values, base].flat().map((entry) => [canonical(entry), entry]));
   return joinedOrder(before, lists)?.flatMap((entry) => entries.get(entry) ?? []);
+}
+
+/** The array with each inserted run whole; `undefined` unless the versions insert runs that share only some entries. */
+export function listWithWholeRuns(base: Json, values: readonly Json[]): Json | undefined {
+  if (!isArray(base) || !values.every(isArray)) return undefined;
+  const all = [...values, base].flat();
+  if (all.every((entry) => typeof entry === 'number')) return undefined;
+  const lineOf = (entry: Json): string => itemOf(canonical(entry));
+  const entries = new Map(all.map((entry) => [lineOf(entry), entry]));
+  const sides = values.map((value) => value.map(lineOf));
+  return withWholeRuns(base.map(lineOf), sides, (line) => line)?.map((line) => entries.get(line) ?? null);
+}
+
+/** The columns of several values, without their other properties. */
+export function multiValueColumns(columns: readonly { readonly field: string; readonly kind: string }[]): ColumnSpec[] {
+  return columns
+    .filter(({ kind }) => declaredKind(kind).combination === 'union')
+    .map(({ field }) => ({ field, label: field, kind: 'choices' }));
 }
 
 /** Merges lists of canonical JSON texts. */

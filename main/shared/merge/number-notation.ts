@@ -1,6 +1,6 @@
 /**
- * Restores the notation of numbers in merged JSON. `12.50` equals `12.5`, so the merge does not see such a change. A
- * notation typed during the merge has priority, followed by one that a sibling gave to an otherwise unchanged number.
+ * The notation of numbers in JSON. `12.50` equals `12.5`, so a comparison of values does not see such a change. The merge
+ * restores it in the result, or asks if another version has changed the number.
  */
 import { rowsById } from './array-rows.ts';
 import { parseSource, type SourceNode } from './json-source.ts';
@@ -21,6 +21,7 @@ export interface NotationSources {
   readonly typed?: string | undefined;
 }
 
+/** A notation typed during the merge has priority, followed by one that a sibling gave to an unchanged number. */
 export function withNumbersOf(merged: string, { siblings, base, typed }: NotationSources): string {
   const [before, asked, ...others] = [base ?? '', typed ?? '', ...siblings].map(numbersIn);
   let text = '';
@@ -36,6 +37,35 @@ export function withNumbersOf(merged: string, { siblings, base, typed }: Notatio
     done = to;
   }
   return text + merged.slice(done);
+}
+
+/** Returns the source text of the value at a path of member names and `#id`s of rows. */
+export type SourceFinder = (names: readonly string[]) => string | undefined;
+
+export function sourceFinderOf(text: string): SourceFinder {
+  const sources = new Map<string, string>();
+  const collect = (node: SourceNode, names: readonly string[]): void => {
+    sources.set(JSON.stringify(names), text.slice(node.from, node.to));
+    if (node.kind === 'object') for (const { name, value } of node.parts) collect(value, [...names, name]);
+    if (node.kind !== 'array') return;
+    const ids = [...(rowsById(jsonValueOfNode(node, text) ?? null)?.keys() ?? [])];
+    for (const [at, row] of node.parts.slice(0, ids.length).entries()) collect(row, [...names, `#${ids[at]}`]);
+  };
+  return (names) => {
+    const parsed = sources.size === 0 ? parseSource(text) : undefined;
+    if (parsed !== undefined && 'root' in parsed) collect(parsed.root, []);
+    return sources.get(JSON.stringify(names));
+  };
+}
+
+/** Whether one JSON text respells a number of the base that another changes or lacks, as with `1.1`, `1.10` and `1.2`. */
+export function hasContestedNotation(base: string, texts: readonly string[]): boolean {
+  const versions = texts.map(numbersIn);
+  return [...numbersIn(base)].some(([path, { text: was }]) => {
+    const written = versions.map((numbers) => numbers.get(path)?.text).filter((text) => text !== was);
+    const isSame = (text: string | undefined): boolean => Number(text) === Number(was);
+    return written.some(isSame) && !written.every(isSame);
+  });
 }
 
 /**

@@ -25,10 +25,10 @@ import { withCauses, type Excerpt, type Link } from './causes.ts';
 import { Cutter, type Cut, type Span } from './cuts.ts';
 import { cellOf, decide, DELETED_CELL, interdependent, joinedOf, type Cell, type Decision } from './decision.ts';
 import { syntaxOf } from './definitions.ts';
-import { FormatLaw } from './format-law.ts';
+import { arrayEntryIn, FormatLaw } from './format-law.ts';
 import { BYTE_ORDER_MARK } from './json-source.ts';
 import { linesLike, withLineEnds } from './line-ends.ts';
-import { haveRivalInsertions, mergeLines } from './line-merge.ts';
+import { haveRivalInsertions, mergeLines, withWholeRuns } from './line-merge.ts';
 import { unlawfulLines } from './merge-law.ts';
 import { normalizeLineContent, isBlankLine } from './outline.ts';
 import { lineHunks, splitLinesWithEndings, type Hunk } from './text-diff.ts';
@@ -65,20 +65,21 @@ export function mergeText(input: MergeInput): readonly Passage[] {
   // Emptying a text conflicts with every concurrent edit, including insertions.
   const isEmptied = !lines.every(isBlankLine) && living.some((side) => side.lines.every(isBlankLine));
   const changed = living.filter(({ hunks }) => hunks.length > 0).map((side) => side.lines);
+  const format = new FormatLaw(lines, changed, syntaxOf(input.key ?? '', pivot?.contentType ?? ''));
   const decisionOf = ({ from, to }: Span): Decision | undefined => {
     const cells = sides.map((side, index) =>
       side === undefined ? DELETED_CELL : cellOf(side.lines.slice(from.sides[index], to.sides[index]).join('')),
     );
     const before = cellOf(lines.slice(from.base, to.base).join(''));
     const decision = decisionAt({ start: from.base, end: to.base }, lines, cells, known ? before : undefined);
-    return decision === undefined || isEmptied ? decision : withJoined(decision, lines[from.base - 1]);
+    if (decision === undefined || isEmptied) return decision;
+    return (format.isJson ? withRunsOffered(decision) : undefined) ?? withJoined(decision, lines[from.base - 1]);
   };
   const pieceOf = (span: Span): Piece => ({ ...span, decision: decisionOf(span) });
   const regions = regionsOf(living.flatMap(({ hunks }) => hunks)).map(({ start, end }) =>
     pieceOf({ from: cutAt(sides, start, false), to: cutAt(sides, end, true) }),
   );
   if (!known || changed.length < 2) return passagesOf(lines, regions);
-  const format = new FormatLaw(lines, changed, syntaxOf(input.key ?? '', input.base.contentType));
   const check = (pieces: readonly Piece[]): readonly Passage[] =>
     checked(passagesOf(lines, pieces), lines, changed, format);
   const isNote = [input.base, ...input.columns].every((one) => one.deleted || isProse(one.contentType));
@@ -290,6 +291,16 @@ function withJoined(decision: Decision, above: string | undefined): Decision {
   return merged === undefined
     ? decision
     : { ...decision, verdict: { ...verdict, joined: cellOf(withLineEnds(merged, before, sides)) } };
+}
+
+/** Returns `undefined` unless versions insert runs of entries into a JSON array, and these share only some entries. */
+function withRunsOffered(decision: Decision): Decision | undefined {
+  const { base, cells, verdict } = decision;
+  if (base === undefined || verdict.state === 'auto') return undefined;
+  const before = splitLinesWithEndings(textIn(base));
+  const sides = cells.filter(({ is }) => is !== 'deleted').map((cell) => splitLinesWithEndings(textIn(cell)));
+  const merged = withWholeRuns(before, sides, arrayEntryIn);
+  return merged && { ...decision, wholeRuns: cellOf(withLineEnds(merged, before, sides)) };
 }
 
 /** Marks a passage as a conflict if `unlawfulLines` rejects one of its merged lines, or if it breaks the format. */

@@ -8,7 +8,7 @@ import { visibleText } from '../../../main/shared/visible.ts';
 import { truncateValueView, type Links } from '../../content/columns/values/value-view.ts';
 import { checklistQuestion, itemChangeText } from './checklists/item-labels.ts';
 import { isItemDecision } from './checklists/items.ts';
-import { variantView } from './values/decision-view.ts';
+import { cellView } from './values/decision-view.ts';
 import { textIn } from '../../../main/shared/merge/text-merge.ts';
 import { summaryOf } from './passages/excerpt.ts';
 import { t as passageText } from './passages/messages.ts';
@@ -38,6 +38,7 @@ export function reasonText({ decisions: [first, end] }: Question): string | unde
   if (tabular === 'header') return tabularText('whyHeader');
   if (tabular === 'spelling') return tabularText('whySpelling');
   if (tabular === 'columns') return tabularText('whyColumns');
+  if (first.wholeRuns !== undefined) return tabularText('whyRuns');
   if (verdict.why === 'same-number') return t('whySameNumber');
   return checklistQuestion(first) ?? (verdict.why === 'interdependent' ? t('whyInterdependent') : undefined);
 }
@@ -50,9 +51,9 @@ export function cellsText({ decisions }: Question, cells: readonly Cell[], links
     if (change !== undefined) return change;
     if (cell?.is !== 'value') return t(decision.base?.is === 'value' ? 'removed' : 'empty');
     const { kind, base, enclosure } = decision;
-    const value =
-      kind === 'text' ? summaryOf(textIn(cell), base === undefined ? [] : [textIn(base)], enclosure) : cell.value;
-    const { text } = truncateValueView(variantView(value, decision, links), SUMMARY_CHARS_MAX);
+    const summary = kind === 'text' && summaryOf(textIn(cell), base === undefined ? [] : [textIn(base)], enclosure);
+    const shown = summary === false ? cell : { ...cell, value: summary };
+    const { text } = truncateValueView(cellView(shown, decision, links), SUMMARY_CHARS_MAX);
     return visibleText(text.trim()) || t(kind === 'text' ? 'removed' : 'empty');
   });
   return texts.join(' – ');

@@ -1,7 +1,7 @@
 /** Walks through conflicts, and through edits that merge automatically. */
 import type { Page } from 'playwright-core';
 import { writeApart } from '../harness/apart.ts';
-import { goTo } from '../harness/browser.ts';
+import { assertAccessible, goTo } from '../harness/browser.ts';
 import {
   assertKeys,
   assertStored,
@@ -67,6 +67,41 @@ walk('merging a row keeps separate fields, takes the chosen price and adds up a 
   await page.locator('[data-label=Stock] [data-decision]').press('s');
   await saveMerge(page);
   await assertStored('Optics', 'Lens', { Room: 'B14', Owner: 'Emil', Price: 33, Stock: 6 });
+});
+
+walk('a cell that one person respelled and another changed is a question', async (page) => {
+  for (const [key, contentType, fileOf] of [
+    ['Releases.csv', 'text/csv', (own: string) => `Name,Release\nServer,${own}\nClient,${own.replace('1', '2')}\n`],
+    ['Release.json', 'application/json', (own: string) => `{"release":${own}}`],
+  ] as const) {
+    const versions = [fileOf('1.10'), fileOf('1.1').replace('1.1', '1.2')];
+    await writeApart(stage.members, { bucket: 'Releases', key, contentType, base: fileOf('1.1'), versions });
+    await goTo(page, `#/conflicts/Releases/${key}`);
+    await page.locator('[data-testid=merge-save]:disabled').waitFor();
+    await page.getByTestId('merge-take').filter({ hasText: '1.10' }).click();
+    await saveMerge(page);
+    await assertStored('Releases', key, fileOf('1.10'));
+  }
+});
+
+walk('entries that two people append to a JSON array can both stay whole', async (page) => {
+  const fileOf = (...args: string[]): string => JSON.stringify({ args: ['rsync', ...args] });
+  await configure('/v1/buckets/Scripts', { merging: 'auto' });
+  await writeApart(stage.members, {
+    bucket: 'Scripts',
+    key: 'Backup.json',
+    contentType: 'application/json',
+    base: fileOf(),
+    versions: [fileOf('--exclude', 'tmp'), fileOf('--exclude', 'log')],
+  });
+  await goTo(page, '#/conflicts/Scripts/Backup.json');
+  const both = page.getByTestId('take-both');
+  await both.click();
+  // The order of the versions depends on the members' ids.
+  const [first, second] = /tmp.*log/s.test(await both.innerText()) ? ['tmp', 'log'] : ['log', 'tmp'];
+  await assertAccessible(page, 'the question about an array');
+  await saveMerge(page);
+  await assertStored('Scripts', 'Backup.json', fileOf('--exclude', first, '--exclude', second));
 });
 
 walk('undoing a merge restores an edit that lost to a deletion', async (page) => {

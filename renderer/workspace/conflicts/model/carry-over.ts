@@ -218,8 +218,8 @@ function isOffered(decision: Decision, choice: Choice | undefined): boolean {
   return choice?.take !== 'both' || bothOf(decision) !== undefined;
 }
 
-/** Fingerprints a decision by its base, its distinct changed values, the offered sum, its period and its sides. */
-function decisionFingerprint({ base, cells, sum, period, sides = [] }: Decision): string {
+/** Fingerprints a decision by its base, its distinct changed values, the offered sum or runs, its period and its sides. */
+function decisionFingerprint({ base, cells, sum, wholeRuns, period, sides = [] }: Decision): string {
   const before = base === undefined ? null : cellKey(base);
   const changes = new Set(cells.map(cellKey).filter((key) => key !== before));
   return fingerprint(
@@ -227,6 +227,7 @@ function decisionFingerprint({ base, cells, sum, period, sides = [] }: Decision)
       before,
       [...changes].sort(),
       sum ?? null,
+      ...(wholeRuns ? [cellKey(wholeRuns)] : []),
       ...(period ? [period] : []),
       ...sides.map(({ cell }) => cellKey(cell)),
     ]),

@@ -20,6 +20,7 @@ import type { RowDecision } from '../tabular/row-decision.ts';
 export function bothOf(decision: ChecklistDecision & RowDecision): Cell | undefined {
   const { kind, base, cells, verdict } = decision;
   if ((kind !== 'field' && kind !== 'text') || decision.checklist === 'structure') return undefined;
+  if (decision.wholeRuns !== undefined) return decision.wholeRuns;
   if (decision.cause !== undefined) return decision.cause.kind === 'json' ? undefined : joinedOf(verdict);
   if (decision.tabular !== undefined)
     return verdict.state === 'choose' || verdict.rule === 'parts-changed' ? joinedOf(verdict) : undefined;

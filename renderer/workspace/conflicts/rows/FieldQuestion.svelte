@@ -6,14 +6,14 @@
   import { cellsText, questionLabel, reasonText, sumEquationText } from '../labels.ts';
   import { getMerge } from '../merge.svelte.ts';
   import { t } from '../messages.ts';
-  import type { Option, Question as Asked } from '../model/questions.ts';
+  import { answer, type Option, type Question as Asked } from '../model/questions.ts';
   import { inputTypeOf, isEditable } from '../model/resolution.ts';
   import PhraseChooser from '../passages/PhraseChooser.svelte';
   import OptionCard from '../questions/OptionCard.svelte';
   import Question from '../questions/Question.svelte';
   import TypedOption from '../questions/TypedOption.svelte';
   import ValueText from '../values/ValueText.svelte';
-  import { variantView } from '../values/decision-view.ts';
+  import { cellView } from '../values/decision-view.ts';
 
   let { question }: { question: Asked } = $props();
   const merge = getMerge();
@@ -27,7 +27,7 @@
   const changes = $derived(options.filter(({ isOriginal }) => !isOriginal));
   const original = $derived(options.find(({ isOriginal }) => isOriginal));
   const take = $derived(merge.choiceOf(decision)?.take);
-  const both = $derived(question.isAutomatic || decisions.length > 1 ? undefined : merge.bothOf(decision));
+  const both = $derived(question.isAutomatic ? [] : decisions.flatMap((one) => merge.bothOf(one) ?? []));
   /** The automatic result, if it combines several versions and equals none of them. */
   const combined = $derived.by(() => {
     const { verdict, cells } = decision;
@@ -35,8 +35,7 @@
   });
   const isLong = $derived(
     options.some(
-      ({ cells: [cell] }) =>
-        cell?.is === 'value' && variantView(cell.value, decision, links).text.length > SHORT_CHARS_MAX,
+      ({ cells: [cell] }) => cell?.is === 'value' && cellView(cell, decision, links).text.length > SHORT_CHARS_MAX,
     ),
   );
   const hint = $derived(merge.read?.hasResolutions === true ? changes.map(whoChose).join(', ') : reasonText(question));
@@ -101,16 +100,16 @@
       {@render values(option.cells)}
     </OptionCard>
   {/each}
-  {#if both !== undefined}
+  {#if both.length === decisions.length && decision.period === undefined}
     <OptionCard
       name={id}
       shortcut="b"
       testid="take-both"
       caption={t(changes.length > 2 ? 'keepAll' : 'keepBoth')}
       checked={take === 'both'}
-      onChoose={() => merge.choose(id, { take: 'both' })}
+      onChoose={() => merge.chooseAll(answer(question, { take: 'both' }))}
     >
-      {@render values([both])}
+      {@render values(both)}
     </OptionCard>
   {/if}
   {#if combined !== undefined}

@@ -41,16 +41,20 @@ function splitLists(tree: Tree, splitsTexts: boolean): Tree {
 
 function byEntry(list: Decision, splitsTexts: boolean): Tree | undefined {
   if (list.verdict.state === 'auto' || list.verdict.why !== 'changed-differently' || list.declared) return undefined;
+  // The entries are compared by value, which would hide a new spelling of a number.
+  if (list.base?.is === 'value' && list.base.isLiteral === true) return undefined;
   const base = entriesIn(list.base);
   const versions = list.cells.map((cell) => (cell.is === 'deleted' ? base : entriesIn(cell)));
   if (base === undefined || !versions.every((entries) => entries !== undefined)) return undefined;
   const path = JSON.parse(list.id.slice(list.kind.length)) as string[];
-  const { slots, disputes } = alignRows(base, versions);
+  const { slots, disputes } = alignRows(base, versions, { keepsRuns: true });
+  if (list.wholeRuns !== undefined && disputes.size === 0) return undefined;
   const hasTexts = slots.flatMap(rowsIn).some(({ value }) => typeof value === 'string');
   const narrows = disputes.size > 0 && slots.some((slot) => !disputes.has(slot) && changersOf(slot).length > 0);
   // Texts may be positional, such as a first and a last name, so their question is narrowed but never removed.
   if (hasTexts && !(splitsTexts && narrows)) return undefined;
   const causes = new Map<Dispute<Entry>, Cause>();
+  const insertions = new Set([...new Set(disputes.values())].filter((one) => one.slots.every((slot) => !slot.base)));
   let inserted = 0;
   const rows = slots.map((slot): [string, Tree] => {
     inserted = slot.base === undefined ? inserted + 1 : 0;
@@ -72,7 +76,7 @@ function byEntry(list: Decision, splitsTexts: boolean): Tree | undefined {
       label: path.length === 0 ? title : `${list.label} › ${title}`,
       base: before,
       cells,
-      verdict: dispute === undefined ? verdict : verdictOf(slot, dispute),
+      verdict: dispute === undefined ? verdict : verdictOf(slot, dispute, insertions.has(dispute)),
       ...(cause && { cause }),
     };
     return [id, { is: 'decision', decision }];
@@ -102,9 +106,10 @@ function titleOf(slot: Slot<Entry>): string {
     : visible(text);
 }
 
-/** Offers "Keep both" if the versions edited different members of one object. */
-function verdictOf(slot: Slot<Entry>, dispute: Dispute<Entry>): Verdict {
+/** Offers "Keep both" if the versions only inserted entries, or edited different members of one object. */
+function verdictOf(slot: Slot<Entry>, dispute: Dispute<Entry>, isInsertion: boolean): Verdict {
   const verdict = { state: 'choose', why: dispute.why } as const;
+  if (isInsertion) return { ...verdict, joined: cellOf(rowsIn(slot)[0]?.value) };
   const edited = cellSources(dispute);
   if (edited === undefined || !rowsIn(slot).every(({ value }) => isObject(value))) return verdict;
   const members = new Map(membersOf(slot.base?.value));

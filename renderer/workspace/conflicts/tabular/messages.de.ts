@@ -19,6 +19,8 @@ export default {
     }`,
     whySpelling:
       'Die Versionen schreiben dieselben Werte unterschiedlich. Bitte ein Format für die zusammengeführte Datei wählen. Alle Änderungen bleiben erhalten.',
+    whyRuns:
+      'Die Versionen fügen dieser Liste teilweise dieselben Einträge hinzu. Bitte prüfen, welche Einträge zusammengehören.',
     whyHeader: 'Die Kopfzeile wurde geändert. Bitte prüfen, ob sie zu allen Zeilen passt.',
     whyColumns:
       'Die Spalten wurden geändert, daher lassen sich die Zeilen nicht zusammenführen. Bitte eine Version der gesamten Datei wählen.',

@@ -17,6 +17,7 @@ export const t = translator('tabular', {
   }`,
   whySpelling:
     'The versions write the same values differently. Choose a format for the merged file. Everyone’s edits are kept.',
+  whyRuns: 'The versions add some of the same entries to this list. Check which entries belong together.',
   whyHeader: 'The header row changed. Check that it fits everyone’s rows.',
   whyColumns: 'The columns changed, so the rows can’t be merged. Choose one version of the entire file.',
   whyEncodings:

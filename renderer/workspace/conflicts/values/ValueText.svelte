@@ -7,7 +7,7 @@
   import { differingMembers, isItemDecision, itemIn } from '../checklists/items.ts';
   import ItemValue from '../checklists/ItemValue.svelte';
   import ComparedValue from './ComparedValue.svelte';
-  import { isWords, variantDetail, variantView } from './decision-view.ts';
+  import { cellView, isWords, variantDetail } from './decision-view.ts';
   import { textIn } from '../../../../main/shared/merge/text-merge.ts';
   import type { NamedDecision } from '../model/merge-model.ts';
   import NoteText from '../passages/NoteText.svelte';
@@ -51,8 +51,8 @@
 {:else if cell.is === 'value'}
   {const detail = $derived(variantDetail(cell.value, decision, links)?.slice(0, charsMax))}
   <ComparedValue
-    view={variantView(cell.value, decision, links)}
-    against={against?.is === 'value' ? variantView(against.value, decision, links).text : undefined}
+    view={cellView(cell, decision, links)}
+    against={against?.is === 'value' ? cellView(against, decision, links).text : undefined}
     marksWhole={false}
     isWords={decision.itemNames === undefined && isWords(cell.value)}
     {charsMax}

@@ -2,6 +2,7 @@
 import { columnTypeOf } from '../../../../main/shared/fields/column-types.ts';
 import { fieldKindOfValue } from '../../../../main/shared/fields/kinds.ts';
 import { systemNotation } from '../../../../main/shared/fields/notation.ts';
+import type { Cell } from '../../../../main/shared/merge/decision.ts';
 import { canonical, isArray, isObject, type Json } from '../../../../main/shared/merge/json-value.ts';
 import type { LinkedRecord, LinkedRecords } from '../../../content/columns/linked-records.svelte.ts';
 import { namesakeDetail } from '../../../content/columns/namesakes.ts';
@@ -11,6 +12,11 @@ import { isDone, isItemDecision } from '../checklists/items.ts';
 import type { NamedDecision } from '../model/merge-model.ts';
 
 type LinkedTables = Links & Pick<LinkedRecords, 'columnsOf'>;
+
+/** A literal cell is shown as it is written, because its value does not tell it from the others. */
+export function cellView(cell: Extract<Cell, { is: 'value' }>, decision: NamedDecision, links: Links): ValueView {
+  return cell.isLiteral === true ? { shape: 'text', text: cell.text ?? '' } : variantView(cell.value, decision, links);
+}
 
 /** A field's value is shown as its table shows it. */
 export function variantView(value: Json, decision: NamedDecision, links: Links): ValueView {

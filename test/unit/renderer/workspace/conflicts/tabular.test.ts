@@ -113,6 +113,15 @@ test('a draft of a merge by lines answers no row, and keeps its typed text', () 
   assert.equal(restored({ take: 'edit', text: 'b,9' }).unplaced[0]?.text, 'b,9');
 });
 
+test('a draft that kept both lists does not answer a question about whole runs', () => {
+  const model = mergeModel(jsonReading({ args: [] }, [{ args: ['-x', 'a'] }, { args: ['a', '-x'] }]));
+  const { wholeRuns: _, ...united } = onlyQuestion(model).decisions[0];
+  const choices = answer(onlyQuestion(model), { take: 'both' });
+  const draft = writeDraft('c0', { ...model, decisions: [united] }, { ...UNTOUCHED, choices });
+  const { resolution, lost } = restoreMergeDraft(readDraft(draft)!, 'c0', model);
+  assert.deepEqual([resolution.choices, lost], [{}, 1]);
+});
+
 for (const [charset, encode] of Object.entries({
   'windows-1252': (text: string) => Buffer.from(text, 'latin1'),
   'utf-16le': (text: string) => Buffer.from(`\uFEFF${text}`, 'utf16le'),
