@@ -105,6 +105,22 @@ async function deleteMirrored(deleter: RunningMember, mirroring: RunningMember, 
   assert.equal((await old.ask('GET', '/v1/buckets/plans/keys/Private.md')).status, 404);
 }
 
+/** Only 0.10 merges runs that share some entries. This release accepts its result. */
+async function appendApart(one: RunningMember, other: RunningMember): Promise<void> {
+  const path = `${NOTES}/backup.json`;
+  const write = (member: RunningMember, args: readonly string[], context?: string) => {
+    const headers = { 'content-type': 'application/json', 'x-causal-context': context };
+    return writeToAll(member, path, { body: JSON.stringify(['rsync', ...args]), headers });
+  };
+  const context = String((await write(one, [])).headers['x-causal-context']);
+  await write(one, ['--exclude', 'tmp'], context);
+  await write(other, ['--exclude', 'log'], context);
+  for (const member of [one, other])
+    await soon(async () =>
+      assert.deepEqual((await send(member, 'GET', path)).toSorted(), ['--exclude', 'log', 'rsync', 'tmp']),
+    );
+}
+
 test('MB-198 QP-128 members of this release and of 0.10 work as one team', TIMEOUT, async (t) => {
   const dir = await temporaryDir();
   const released = join(await provideRelease('e0e8b4878'), 'main/ringleaf.js');
@@ -167,6 +183,7 @@ test('MB-198 QP-128 members of this release and of 0.10 work as one team', TIMEO
     await commentAndMove(at(one), at(other), `${one}.bin`);
     await send(at(one), 'POST', '/v1/repair');
   }
+  await appendApart(at('new1'), at('new2'));
   await deleteMirrored(at('new1'), at('new2'), at('old1'), join(dir, 'mirror'));
   for (const [name, member] of running) {
     const { text } = await member.ask('GET', '/metrics');
