@@ -79,6 +79,7 @@ walk('a cell that one person respelled and another changed is a question', async
     await goTo(page, `#/conflicts/Releases/${key}`);
     await page.locator('[data-testid=merge-save]:disabled').waitFor();
     await page.getByTestId('merge-take').filter({ hasText: '1.10' }).click();
+    if (key.endsWith('.json')) await page.getByTestId('merge-row-result').filter({ hasText: '1.10' }).waitFor();
     await saveMerge(page);
     await assertStored('Releases', key, fileOf('1.10'));
   }

@@ -16,8 +16,10 @@
     json: string;
     /** The JSON of an earlier version. Differences from it are highlighted. */
     against?: string | undefined;
+    /** Texts to show in place of the formatted values of some fields. */
+    literals?: ReadonlyMap<string, string>;
   }
-  let { json, against }: Props = $props();
+  let { json, against, literals }: Props = $props();
 
   const FIELDS_MAX = 500;
   /** A longer value gets a line of its own. */
@@ -36,7 +38,8 @@
   <dl>
     {#each fields.slice(0, FIELDS_MAX) as field (field)}
       {const value = $derived(member(record, field))}
-      {const view = $derived(labels.view(field, value))}
+      {const text = $derived(literals?.get(field))}
+      {const view = $derived(text === undefined ? labels.view(field, value) : { shape: 'text' as const, text })}
       {const isLong = $derived(view.text.length > SHORT_CHARS_MAX)}
       <div class={{ wide: isLong || labels.isBody(field) }}>
         <dt class="fine-print">{visible(labels.label(field))}</dt>
