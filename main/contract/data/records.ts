@@ -564,6 +564,8 @@ export interface RecordRow extends Partial<DisputedFields> {
   readonly context: string;
   /** The number of siblings, including deletions. Two or more are a conflict. */
   readonly siblings: number;
+  /** In a conflict: the JSON of each sibling, oldest first. `null` for a deletion, or a value that is not JSON. */
+  readonly versions?: readonly (string | null)[];
 }
 
 export interface RecordPage {

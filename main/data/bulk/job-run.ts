@@ -28,6 +28,7 @@ import { eachLimit } from '../../shared/each-limit.ts';
 import { hasCode } from '../../shared/reads.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
 import { findStep, runStep, type StepContext } from './key-steps.ts';
+import { NameFields } from './name-fields.ts';
 import { type BulkPlan, type BulkState, type JobStep, planFile } from './plan.ts';
 
 export interface RunInit {
@@ -64,6 +65,7 @@ export class JobRun {
     this.#plan = plan;
     this.#context = {
       ...init,
+      nameFields: new NameFields(init.ports),
       kind: request.kind,
       isUndo: undoes !== undefined,
       optionsFor: (from, to) =>

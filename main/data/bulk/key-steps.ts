@@ -5,6 +5,7 @@ import { ApiError } from '../../contract/api-error.ts';
 import type { JobRequest, KeyName } from '../../contract/index.ts';
 import { expiredVersions } from '../expiry/restored.ts';
 import { updateIdsAt } from '../ids/ids.ts';
+import { unlessRefused } from '../../base/engine/outcomes.ts';
 import { isLive } from '../../base/formats/versions.ts';
 import { hasArrivedFrom, moveKey, type MoveOptions } from '../moves/moving/move-key.ts';
 import { isFollowedIn, type MovePorts } from '../moves/ports.ts';
@@ -13,6 +14,7 @@ import { revive } from '../moves/deleted/revive.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { hasCode } from '../../shared/reads.ts';
 import { DELETION, entryOf, hashOfVersion, type UndoJournal } from '../undo/journal.ts';
+import type { NameFields } from './name-fields.ts';
 import type { JobStep } from './plan.ts';
 import { undeleteVersions } from './undeletion.ts';
 import type { KeyEngine } from '../../base/engine/steps.ts';
@@ -20,6 +22,7 @@ import type { KeyEngine } from '../../base/engine/steps.ts';
 export interface StepContext {
   readonly engine: KeyEngine;
   readonly ports: MovePorts;
+  readonly nameFields: NameFields;
   readonly kind: JobRequest['kind'];
   readonly isUndo: boolean;
   readonly optionsFor: (from: KeyName, to: KeyName) => MoveOptions;
@@ -66,21 +69,24 @@ export async function findStep(
   return { from, ...(origin !== undefined && { origin }) };
 }
 
-/** Moves a record and updates its permanent ids. The caller holds both keys in the key order. */
+/** Moves a record, and updates its permanent ids and its name fields. The caller holds both keys in the key order. */
 export async function moveWithIds(
   {
     engine,
     ports,
+    nameFields,
     isUndo,
     isResumed,
     optionsFor,
-  }: Pick<StepContext, 'engine' | 'ports' | 'isUndo' | 'isResumed' | 'optionsFor'>,
+  }: Pick<StepContext, 'engine' | 'ports' | 'nameFields' | 'isUndo' | 'isResumed' | 'optionsFor'>,
   from: KeyName,
   to: KeyName,
 ): Promise<void> {
   // After a failure, `IdUpdater` makes the update.
   const updateIds = (...names: KeyName[]): Promise<void> => updateIdsAt(engine, names).catch(() => undefined);
   await updateIds(from);
+  // The move itself reports a key that cannot be read.
+  const fields = (await unlessRefused(nameFields.find(from, to))) ?? [];
   try {
     // An undo must not take along another note that has the title now.
     if (isUndo && !(await hasArrivedFrom(ports, to, from)) && !(await reviveExpired(ports, to, from))) throw changed();
@@ -90,6 +96,7 @@ export async function moveWithIds(
     if (!isResumed || !mayBeDone || !(await hasArrivedFrom(ports, from, to))) throw error;
   }
   await updateIds(to, from);
+  await unlessRefused(nameFields.rename(fields, from, to, isUndo));
 }
 
 /**

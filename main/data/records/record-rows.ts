@@ -126,11 +126,10 @@ export async function toRow(engine: Engine, name: KeyName, stored: ReadOutcome):
   const read = stored.siblings.length > 1 ? await withCounts(engine, name, stored) : stored;
   // The context covers the move's deletion, so an edit of this row would create a second record.
   if (read.siblings.length > 1 && (await isLateEdit(movePortsOf(openKeys(engine)), name, read))) return undefined;
-  const living = read.siblings.filter(({ value }) => value !== undefined);
-  const newest = living
-    .map(asLastChanged)
-    .toSorted((a, b) => a.writtenAt - b.writtenAt)
-    .at(-1);
+  const sorted = read.siblings.map(asLastChanged).toSorted((a, b) => a.writtenAt - b.writtenAt);
+  const newest = sorted.findLast(({ value }) => value !== undefined);
   const text = newest && jsonOf(newest);
-  return text === undefined ? undefined : { key, text, context: read.context, siblings: read.siblings.length };
+  if (text === undefined) return undefined;
+  const row = { key, text, context: read.context, siblings: sorted.length };
+  return sorted.length > 1 ? { ...row, versions: sorted.map((sibling) => jsonOf(sibling) ?? null) } : row;
 }

@@ -7,6 +7,7 @@ import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
 import type { Job } from '../../base/runtime/job.ts';
 import { savedFile, savedValueOrUndefined } from '../../base/runtime/saved.ts';
 import { moveWithIds } from '../../data/bulk/key-steps.ts';
+import { NameFields } from '../../data/bulk/name-fields.ts';
 import type { FolderMoves } from '../../data/folder-moves/folder-moves.ts';
 import type { Links } from '../../data/links/links.ts';
 import { relinkMoved } from '../../data/links/relink-moved.ts';
@@ -56,10 +57,11 @@ export async function undoRenames(ports: RenamePorts, job: RenamingJob): Promise
 async function moveAll(ports: RenamePorts, { signal }: RenamingJob, renames: readonly Rename[]): Promise<Renamed> {
   const moved: Rename[] = [];
   const failed: FailedRename[] = [];
+  const nameFields = new NameFields(ports.moves);
   await eachLimit(renames, UNSIZED_KEYS, async (one) => {
     if (signal.aborted) return;
     try {
-      await ports.moves.keys.inTurn([one.from, one.to], () => moveRecord(ports, one));
+      await ports.moves.keys.inTurn([one.from, one.to], () => moveRecord(ports, nameFields, one));
       moved.push(one);
     } catch (error) {
       failed.push({ ...one, error });
@@ -71,7 +73,11 @@ async function moveAll(ports: RenamePorts, { signal }: RenamingJob, renames: rea
   return { failed, areLinksComplete };
 }
 
-async function moveRecord({ engine, moves: ports, folderMoves }: RenamePorts, { origin, from, to }: Rename) {
+async function moveRecord(
+  { engine, moves: ports, folderMoves }: RenamePorts,
+  nameFields: NameFields,
+  { origin, from, to }: Rename,
+) {
   const isAt = async (name: Rename['from']): Promise<boolean> => {
     const found = await locate(ports, { ...name, origin });
     if (found.state === 'unknown' && found.isArriving) throw stillArriving();
@@ -82,6 +88,7 @@ async function moveRecord({ engine, moves: ports, folderMoves }: RenamePorts, { 
       {
         engine,
         ports,
+        nameFields,
         isUndo: false,
         isResumed: false,
         optionsFor: () => ({ inherit: (source) => folderMoves.renameMarks(from, to, source) }),
@@ -89,5 +96,6 @@ async function moveRecord({ engine, moves: ports, folderMoves }: RenamePorts, { 
       from,
       to,
     );
-  else if (!(await isAt(to))) throw new ApiError('CHANGED_MEANWHILE', t.phrase('changedMeanwhile'));
+  else if (await isAt(to)) await nameFields.rename(await nameFields.find(from, to), from, to, false);
+  else throw new ApiError('CHANGED_MEANWHILE', t.phrase('changedMeanwhile'));
 }

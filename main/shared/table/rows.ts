@@ -1,5 +1,5 @@
 /** Records as table rows: their cell texts and text search. */
-import type { RecordRow } from '../../contract/index.ts';
+import type { ColumnSpec, RecordRow } from '../../contract/index.ts';
 import { BYTE_ORDER_MARK, parseSource } from '../merge/json-source.ts';
 import { readRecord, fieldPlainText, type RecordField } from '../fields/record.ts';
 import { looseMatcherOf, looseQueryOf } from '../search/loose.ts';
@@ -15,6 +15,7 @@ export interface TableRow {
   readonly inConflict: boolean;
   /** The fields in conflict, if the others can be edited. */
   readonly disputed?: readonly string[] | undefined;
+  readonly versions?: RecordRow['versions'] | undefined;
   /** The parsed values, for sorting and filtering. */
   readonly values: Values;
   /** The fields with their exact JSON. */
@@ -39,8 +40,15 @@ export const BY_NAME: Order = { column: NAME_COLUMN, isDown: false };
 
 /** Returns `undefined` if the JSON is not a record, such as an array or an object with duplicate names. */
 export function toTableRow(record: RecordRow): TableRow | undefined {
-  const { key, text, context, siblings, disputed } = record;
-  const plain = { key, text, context, inConflict: siblings > 1, ...(disputed && { disputed }) };
+  const { key, text, context, siblings, disputed, versions } = record;
+  const plain = {
+    key,
+    text,
+    context,
+    inConflict: siblings > 1,
+    ...(disputed && { disputed }),
+    ...(versions && { versions }),
+  };
   if (text === undefined)
     return { ...plain, values: {}, fields: new Map(), sought: foldCaseAndAccents(withSlashes(key)) };
   const flat = readFlat(text);
@@ -66,16 +74,18 @@ class FlatRow implements TableRow {
   readonly context: string;
   readonly inConflict: boolean;
   readonly disputed: readonly string[] | undefined;
+  readonly versions: RecordRow['versions'];
   readonly values: Values;
   #fields: ReadonlyMap<string, RecordField> | undefined;
   #sought: string | undefined;
 
-  constructor({ key, context, siblings, disputed }: RecordRow, text: string, values: Values) {
+  constructor({ key, context, siblings, disputed, versions }: RecordRow, text: string, values: Values) {
     this.key = key;
     this.text = text;
     this.context = context;
     this.inConflict = siblings > 1;
     this.disputed = disputed;
+    this.versions = versions;
     this.values = values;
   }
 
@@ -176,13 +186,23 @@ function wordsOf(words: string): readonly string[] {
     .filter((word) => word !== '');
 }
 
-/** Whether the field equals the key, with or without its hidden suffix, in every record that has it. */
-export function repeatsNames(rows: readonly TableRow[], column: string): boolean {
+/** Whether the field holds the name of every record that has it. */
+export function repeatsNames(rows: readonly TableRow[], column: string, spec?: ColumnSpec): boolean {
   return rows.every((row) => {
     const value = rowFieldValue(row, column);
-    const text = typeof value === 'number' ? String(value) : value;
-    return text === undefined || text === row.key || text === withoutSuffix(row.key);
+    return value === undefined || isNameOfRow(row.key, value, spec);
   });
+}
+
+/**
+ * Whether a value is the row's key, apart from the hidden suffix and the kind of slash. In a text column, the key may
+ * also have the number that an import gives to a repeated name.
+ */
+export function isNameOfRow(key: string, value: unknown, spec?: ColumnSpec): boolean {
+  if (typeof value !== 'string' && typeof value !== 'number') return false;
+  if (value === key) return true;
+  const [text, name] = [withSlashes(withoutSuffix(String(value))).trim(), withSlashes(withoutSuffix(key))];
+  return text === name || (spec?.kind === 'text' && text === name.replace(/ \(\d+\)$/, ''));
 }
 
 /** Returns `undefined` if the record has no such field. */

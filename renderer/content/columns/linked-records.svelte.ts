@@ -1,5 +1,5 @@
 /** The records that link columns point to, by permanent id. It follows their changes and moves, and their folders' columns. */
-import type { Api, ApiEvent, ColumnSpec, KeyName } from '../../../main/contract/index.ts';
+import type { Api, ApiEvent, ColumnSpec, KeyName, RecordRow } from '../../../main/contract/index.ts';
 import type { FormulaSources } from '../../../main/shared/formula/formulas.ts';
 import type { TableRows } from '../../../main/shared/formula/rollups.ts';
 import { hasCode } from '../../../main/shared/reads.ts';
@@ -10,7 +10,7 @@ import type { Unsubscribe } from '../../client/client.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { LinkingTable } from './linking-table.ts';
 import { t } from './messages.ts';
-import { chunks, fetchRecordRows, valuesIn } from './row-values.ts';
+import { chunks, fetchRecordRows, type RowValues, rowValues } from './row-values.ts';
 import { personResolver } from '../../client/people.ts';
 import { pausableTimeout } from '../../ui/pause.ts';
 
@@ -18,10 +18,8 @@ export type LinkPorts = Pick<App, 'onEvent' | 'onReconnect'> & {
   readonly client: Pick<Api, 'recordIds' | 'resolveIds' | 'rows' | 'schema'>;
 };
 
-export interface LinkedRecord extends KeyName {
-  /** The record's fields. A note or a file has none. */
-  readonly values: Readonly<Record<string, unknown>>;
-}
+/** A note or a file has no fields. */
+export type LinkedRecord = KeyName & RowValues;
 
 interface Fetched {
   readonly records: readonly (LinkedRecord | null)[];
@@ -87,6 +85,14 @@ export class LinkedRecords {
       this.#load();
     }
     return this.#columns.get(bucket);
+  }
+
+  /** The loaded records and linking rows that are in conflict. */
+  get conflicts(): readonly LinkedRecord[] {
+    void this.version;
+    const linking = [...this.#tables.values()].flatMap((table) => table?.conflicts ?? []);
+    const linked = [...this.#records.values()].flatMap((record) => (record?.versions ? record : []));
+    return [...new Map([...linked, ...linking].map((record) => [keyId(record), record])).values()];
   }
 
   /** The record's value in its table's title column, or else its name. */
@@ -260,15 +266,15 @@ export class LinkedRecords {
   async #fetch(ids: readonly string[], withValues: ReadonlySet<string>): Promise<Fetched> {
     const { records, pending } = await this.#client.resolveIds({ ids });
     const names = ids.flatMap((id, at) => (withValues.has(id) ? (records[at] ?? []) : []));
-    const texts = new Map<string, string | undefined>();
+    const rows = new Map<string, RecordRow>();
     const keysByBucket = new Map<string, Set<string>>();
     for (const { bucket, key } of names)
       keysByBucket.set(bucket, (keysByBucket.get(bucket) ?? new Set<string>()).add(key));
     for (const [bucket, keys] of keysByBucket)
-      for (const { key, text } of await fetchRecordRows(this.#client, bucket, [...keys]))
-        texts.set(keyId({ bucket, key }), text);
+      for (const row of await fetchRecordRows(this.#client, bucket, [...keys]))
+        rows.set(keyId({ bucket, key: row.key }), row);
     return {
-      records: records.map((name) => name && { ...name, values: valuesIn(texts.get(keyId(name))) }),
+      records: records.map((name) => name && { ...name, ...rowValues(rows.get(keyId(name))) }),
       pending: new Set(pending),
     };
   }

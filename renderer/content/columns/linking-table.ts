@@ -1,11 +1,11 @@
 /** All rows of a table that a rollup reads. It loads them once, and then fetches only those that change. */
-import type { Api, RecordPage } from '../../../main/contract/index.ts';
+import type { Api, KeyName, RecordPage } from '../../../main/contract/index.ts';
 import { LINKING_CHARS_MAX, LINKING_ROWS_MAX } from '../../../main/shared/formula/limits.ts';
 import type { FormulaRecord } from '../../../main/shared/formula/references.ts';
 import type { TableRows } from '../../../main/shared/formula/rollups.ts';
 import { isChange } from '../../client/client.ts';
 import { LiveQuery, type QueryEvents } from '../../client/live-query.svelte.ts';
-import { fetchRecordRows, valuesIn } from './row-values.ts';
+import { fetchRecordRows, type RowValues, rowValues } from './row-values.ts';
 
 type Ports = QueryEvents & { readonly client: Pick<Api, 'rows'> };
 type Problem = 'incomplete' | 'too-large' | undefined;
@@ -26,7 +26,7 @@ export class LinkingTable {
   readonly #onChange: () => void;
   readonly #query: LiveQuery<void>;
   readonly #unsubscribe: () => void;
-  readonly #byKey = new Map<string, FormulaRecord & { readonly chars: number }>();
+  readonly #byKey = new Map<string, FormulaRecord & RowValues & { readonly chars: number }>();
   readonly #changed = new Set<string>();
   #chars = 0;
   #needsAll = true;
@@ -47,6 +47,10 @@ export class LinkingTable {
         return true;
       },
     });
+  }
+
+  get conflicts(): readonly (KeyName & RowValues)[] {
+    return [...this.#byKey.values()].flatMap((row) => (row.versions ? { ...row, bucket: this.#bucket } : []));
   }
 
   close(): void {
@@ -97,9 +101,10 @@ export class LinkingTable {
 
   #add({ rows, partial = [] }: Pick<RecordPage, 'rows' | 'partial'>): Problem {
     if (partial.length > 0) return 'incomplete';
-    for (const { key, text } of rows) {
+    for (const row of rows) {
+      const { key, text } = row;
       if (text === undefined) return 'incomplete';
-      this.#byKey.set(key, { key, values: valuesIn(text), chars: text.length });
+      this.#byKey.set(key, { key, ...rowValues(row), chars: text.length });
       this.#chars += text.length;
     }
     return this.#byKey.size > LINKING_ROWS_MAX || this.#chars > LINKING_CHARS_MAX ? 'too-large' : undefined;

@@ -1,5 +1,6 @@
 /** Reads the fields of rows by key. */
 import type { Api, RecordRow } from '../../../main/contract/index.ts';
+import { versionTexts } from '../../../main/shared/table/versions.ts';
 
 const ROWS_PER_CALL = 64;
 
@@ -14,7 +15,22 @@ export async function fetchRecordRows(
   return rows;
 }
 
-export function valuesIn(text = '{}'): Readonly<Record<string, unknown>> {
+type Values = Readonly<Record<string, unknown>>;
+
+export interface RowValues {
+  readonly values: Values;
+  /** In a conflict: the fields of each version, or `null` for a deletion. */
+  readonly versions?: readonly (Values | null)[];
+}
+
+export function rowValues(row: RecordRow | undefined): RowValues {
+  const values = valuesIn(row?.text);
+  if (row?.versions === undefined) return { values };
+  const texts = versionTexts({ ...row, text: row.merged ?? row.text });
+  return { values, versions: texts.map((text) => (text === null ? null : valuesIn(text))) };
+}
+
+export function valuesIn(text = '{}'): Values {
   try {
     const parsed: unknown = JSON.parse(text.trimStart());
     return typeof parsed === 'object' && !Array.isArray(parsed) ? { ...parsed } : {};

@@ -2,6 +2,7 @@
   /** One page of labels. It has its true size in print, and fills its container on the screen. */
   import { visible, visibleText } from '../../../main/shared/visible.ts';
   import { qrPath } from '../../ui/qr/qr-path.ts';
+  import { t } from '../paper/messages.ts';
   import type { LabelFormat, Placed } from './formats.ts';
   import type { Label } from './label-source.svelte.ts';
 
@@ -34,6 +35,7 @@
         <path d={code.d} />
       </svg>
       <div class="texts">
+        {#if label.inConflict}<p class="conflict">{t('conflict')}</p>{/if}
         <p class="title">{visible(label.title)}</p>
         {#if label.detail !== ''}<p class="detail">{visibleText(label.detail)}</p>{/if}
         <p class="id">{label.id.replaceAll(/.{4}(?=.)/g, '$& ')}</p>
@@ -92,6 +94,17 @@
     font-size: 0.9em;
     text-overflow: ellipsis;
     white-space: nowrap;
+  }
+  .conflict {
+    justify-self: start;
+    padding-inline: 0.3em;
+    border: 1px solid;
+    font-size: 0.8em;
+    font-weight: var(--weight-strong);
+  }
+  /* An ellipsis would hide the second value. */
+  .conflict ~ .detail {
+    white-space: normal;
   }
   .id {
     font-family: var(--font-mono);

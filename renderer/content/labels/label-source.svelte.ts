@@ -3,14 +3,17 @@ import type { Api, ColumnSpec } from '../../../main/contract/index.ts';
 import { columnTypeOf } from '../../../main/shared/fields/column-types.ts';
 import { compileFormulas } from '../../../main/shared/formula/formulas.ts';
 import { displayMessageOf } from '../../client/client.ts';
-import { LinkedRecords, type LinkPorts } from '../columns/linked-records.svelte.ts';
+import { type LinkedRecord, LinkedRecords, type LinkPorts } from '../columns/linked-records.svelte.ts';
 import { today } from '../forms/today.ts';
+import { eitherOf } from '../paper/versions.ts';
 
 export interface Label {
   readonly id: string;
   readonly title: string;
   /** The chosen column's value, or empty. */
   readonly detail: string;
+  /** The record is in conflict, or a linked one that the column may use. The texts have the values of all its versions. */
+  readonly inConflict: boolean;
 }
 
 /** A browser needs several seconds to lay out this many codes. */
@@ -56,13 +59,23 @@ export class LabelSource {
     const links = this.#links;
     const spec = this.columns.find((column) => column.field === field);
     const formulas = compileFormulas(this.#declared ?? [], links.sources(this.#bucket, today()));
-    return this.#records.flatMap(({ id, record }) => {
-      if (!record) return [];
-      if (spec === undefined) return { id, title: links.titleOf(record), detail: '' };
+    const detailOf = (record: LinkedRecord): string => {
+      if (spec === undefined) return '';
       const stored = Object.hasOwn(record.values, spec.field) ? record.values[spec.field] : undefined;
       const linked = spec.kind === 'link' && typeof stored === 'string' ? this.#titleOf(stored) : stored;
       const value = spec.kind === 'formula' ? formulas.valueOf(spec.field, record) : linked;
-      return { id, title: links.titleOf(record), detail: columnTypeOf(formulas.shown(spec)).format(value) };
+      return columnTypeOf(formulas.shown(spec)).format(value);
+    };
+    const usesConflict = spec?.kind === 'formula' && links.conflicts.some(({ bucket }) => bucket !== this.#bucket);
+    return this.#records.flatMap(({ id, record }) => {
+      if (!record) return [];
+      const versions = record.versions?.flatMap((values) => (values === null ? [] : { ...record, values })) ?? [record];
+      return {
+        id,
+        title: eitherOf(versions.map((version) => links.titleOf(version))),
+        detail: eitherOf(versions.map(detailOf)),
+        inConflict: record.versions !== undefined || usesConflict,
+      };
     });
   }
 
@@ -73,7 +86,9 @@ export class LabelSource {
 
   #titleOf(id: string): string {
     const record = this.#links.get(id);
-    return record ? this.#links.titleOf(record) : '';
+    if (!record) return '';
+    const versions = record.versions?.filter((values) => values !== null) ?? [record.values];
+    return eitherOf(versions.map((values) => this.#links.titleOf({ ...record, values })));
   }
 
   async #issue(client: Pick<Api, 'recordIds'>, keys: readonly string[]): Promise<void> {

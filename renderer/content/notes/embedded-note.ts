@@ -12,10 +12,10 @@ import { asText, newest } from '../../client/sibling.ts';
 import { oneAtATime } from '../../ui/one-at-a-time.ts';
 import type { SizedWords } from '../files/picture-size.ts';
 import { Pictures, type Embed } from '../files/picture-store.ts';
-import { toEditorLineEndings } from '../text/line-endings.ts';
+import { type TextVersion, textVersions, versionSections } from '../paper/versions.ts';
 import { draw } from './draw.ts';
 import { t } from './messages.ts';
-import { piecesOf, type Piece } from './pieces.ts';
+import { piecesOf } from './pieces.ts';
 import { pictureTargetsIn } from './print.ts';
 import { viewLoader } from './view-links.ts';
 import './embedded-note.css';
@@ -43,7 +43,8 @@ const TOP: Nesting = { within: [], chars: 200_000 };
 type Content = Excerpt | string | undefined;
 
 interface Excerpt {
-  readonly pieces: readonly Piece[];
+  /** Several if a conflict affects the excerpt. */
+  readonly versions: readonly TextVersion[];
   readonly targets: readonly WrittenTarget[];
   readonly pictures: Pictures;
 }
@@ -125,10 +126,15 @@ class EmbeddedNote implements Embed {
     }
     const version = newest(siblings.filter(({ deleted }) => !deleted));
     if (version === null) return t('embedGone');
-    const { value, encoding, contentType } = asText(version);
-    if (value === null || encoding !== 'utf8' || languageOf(contentType) !== 'markdown') return undefined;
-    const text = sectionMarkdown(toEditorLineEndings(value.replace(/^\uFEFF/, '')), fragment);
-    if (text === undefined) return t('sectionMissing', { name: visible(fragment) });
+    const { encoding, contentType } = asText(version);
+    if (encoding !== 'utf8' || languageOf(contentType) !== 'markdown') return undefined;
+    const whole = textVersions(siblings);
+    const sections = whole.map(({ text }) => (text === undefined ? undefined : sectionMarkdown(text, fragment)));
+    if (sections.every((section) => section === undefined)) return t('sectionMissing', { name: visible(fragment) });
+    const versions = whole
+      .map(({ sibling, text }, at) => ({ sibling, text: text === undefined ? undefined : (sections[at] ?? '') }))
+      .slice(0, new Set(sections).size === 1 ? 1 : undefined);
+    const text = versions.map((one) => one.text).join('\n\n');
     if (text.length > chars) return undefined;
     const targets = pictureTargetsIn(text);
     const nesting = { within: [...within, id], chars: (chars - text.length) / Math.max(1, targets.length) };
@@ -137,7 +143,7 @@ class EmbeddedNote implements Embed {
       embed: (inner) => loadEmbed(parts, inner, nesting),
       view: viewLoader,
     });
-    return { pieces: piecesOf(text), targets, pictures };
+    return { versions, targets, pictures };
   }
 
   #fill(frame: HTMLElement, words: string): void {
@@ -151,11 +157,16 @@ class EmbeddedNote implements Embed {
     asLink(title, withoutKeyMarks(found.key), () => open(found));
     frame.className = content === undefined ? '' : 'note-embed';
     if (typeof content !== 'object') return frame.replaceChildren(title, content ?? '');
-    const blocks = draw(content.pieces, {
-      link: (element, target) => asLink(element, target.target, () => follow(target, found)),
-      picture: (target, alt) => content.pictures.element(target, alt),
-    });
-    frame.replaceChildren(title, ...blocks);
+    const render = (text = '') =>
+      draw(piecesOf(text), {
+        link: (element, target) => asLink(element, target.target, () => follow(target, found)),
+        picture: (target, alt) => content.pictures.element(target, alt),
+      });
+    const { versions } = content;
+    frame.replaceChildren(
+      title,
+      ...(versions.length > 1 ? versionSections(versions, render) : render(versions[0]?.text)),
+    );
   }
 }
 

@@ -23,6 +23,9 @@
   import type { TextEditor } from './text/codemirror.ts';
   import Comments from './comments/Comments.svelte';
   import { bodyOf, printSheet } from './text/print-sheet.ts';
+  import { printedVersions } from './text/printed-versions.ts';
+  import { shapeOf } from '../../content/forms/shape.ts';
+  import { versionSections } from '../../content/paper/versions.ts';
   import TextArea from './text/TextArea.svelte';
   import { t } from './messages.ts';
 
@@ -125,8 +128,9 @@
 
   /** Fetches the pictures that were never scrolled into view, then prints. */
   export async function print(): Promise<void> {
-    if (isNote) await pictures.ready((await loadPaper()).pictureTargetsIn(entry.text));
-    await form.printable?.load();
+    const texts = [entry.text, ...printedVersions(entry).flatMap(({ text }) => text ?? [])];
+    if (isNote) await pictures.ready(texts.flatMap((await loadPaper()).pictureTargetsIn));
+    await form.printable?.load(texts);
     window.print();
   }
 
@@ -136,13 +140,20 @@
   function layOut(): void {
     clearAway();
     if (entry.binary || entry.read === null) return;
-    const note = isNote
-      ? paper?.renderForPrint(entry.text, (target, words) => pictures.element(target, words))
-      : undefined;
-    sheet =
-      form.printable?.sheet() ??
-      printSheet(shownTitle(entry.key), note ?? bodyOf(entry.text, form.view === 'form' ? form.shape : null));
+    const { printable } = form;
+    const versions = printedVersions(entry);
+    sheet = printSheet(printable?.header() ?? shownTitle(entry.key), [
+      ...(versions.length > 0 ? versionSections(versions, render) : render(entry.text)),
+      ...(printable?.footer() ?? []),
+    ]);
     document.body.append(sheet);
+  }
+
+  function render(text: string): readonly (HTMLElement | string)[] {
+    if (isNote && paper !== undefined)
+      return paper.renderForPrint(text, (target, words) => pictures.element(target, words));
+    const shape = form.view === 'form' ? shapeOf(text) : null;
+    return (shape?.form === 'record' ? form.printable?.render(text) : undefined) ?? bodyOf(text, shape);
   }
 
   function clearAway(): void {

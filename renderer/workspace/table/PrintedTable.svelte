@@ -9,7 +9,10 @@
   import { cellView } from './cells/cell-view.ts';
   import { NAME_COLUMN, type TableRow } from '../../../main/shared/table/rows.ts';
   import { isGroup, buildGridLines } from './views/groups/grid-lines.ts';
-  import { printedSummaryText } from './views/groups/sums.ts';
+  import { printedCount, printedSummary } from './views/groups/printed-sums.ts';
+  import { linkedConflictsText } from '../../content/columns/linked-conflicts.ts';
+  import { t as paperText } from '../../content/paper/messages.ts';
+  import { conflictMark } from '../../content/paper/versions.ts';
   import { t } from './messages.ts';
   import { visibleFolder } from '../../client/folder-names.ts';
 
@@ -42,7 +45,10 @@
 
   /** Rows out of sight may not have loaded their linked records yet. */
   async function print(): Promise<void> {
-    await table.links.settled(() => table.columns.forEach(({ valueOf }) => table.shown.forEach((row) => valueOf(row))));
+    await table.links.settled(() => {
+      const { rows } = table.withVersions();
+      for (const { valueOf } of table.columns) for (const row of rows) valueOf(row);
+    });
     window.print();
   }
 
@@ -50,8 +56,9 @@
 
   function buildSheet(): void {
     removeSheet();
-    if (isBeside || table.shown.length === 0) return;
-    sheet = tableSheet(table);
+    const printed = isBeside ? undefined : table.withVersions();
+    if (printed === undefined || printed.rows.length === 0) return;
+    sheet = tableSheet(printed);
     document.body.append(sheet);
   }
 
@@ -59,17 +66,22 @@
     sheet?.remove();
   }
 
-  function tableSheet({ bucket, columns, shown, rows, groups }: RecordTable): HTMLElement {
+  function tableSheet({ rows: lines, groups, versions }: ReturnType<RecordTable['withVersions']>): HTMLElement {
+    const { bucket, columns, rows, links } = table;
     const element = document.createElement('table');
     element.toggleAttribute('data-wide', columns.length > UPRIGHT_COLUMNS_MAX);
-    const addLine = (to: HTMLElement, tag: 'th' | 'td', contents: readonly (Node | string)[]): void => {
+    const addLine = (to: HTMLElement, tag: 'th' | 'td', contents: readonly (Node | string)[], row?: TableRow): void => {
       const line = document.createElement('tr');
       for (const [at, content] of contents.entries()) {
         const cell = document.createElement(tag);
         cell.append(content);
-        if (columns[at]?.isNumeric === true) cell.dataset['numeric'] = '';
+        const column = columns[at];
+        if (column?.isNumeric === true) cell.dataset['numeric'] = '';
+        if (row && column && versions.differs(row, column)) cell.dataset['differs'] = '';
         line.append(cell);
       }
+      const mark = row && versions.markOf(row);
+      if (mark !== undefined) line.firstElementChild?.append(' ', conflictMark(mark));
       to.append(line);
     };
     addLine(
@@ -91,23 +103,29 @@
       columns.map((column) =>
         column.name === NAME_COLUMN
           ? visible([column.textOf(row), table.colourOf(row)?.name].filter(Boolean).join(' · '))
-          : nodeOf(cellView(column, row, row.fields.get(column.name), table.links)),
+          : nodeOf(cellView(column, row, row.fields.get(column.name), links)),
       );
-    const addSums = (label: string, summed: readonly TableRow[]): void =>
-      addLine(body, 'th', [
-        `${visibleText(label)} (${summed.length})`,
-        ...columns.slice(1).map((column) => printedSummaryText(column, summed)),
-      ]);
-    for (const line of buildGridLines(shown, groups)) {
-      if (isGroup(line)) addSums(line.label || t('emptyChoice'), shown.slice(line.from, line.from + line.count));
-      else addLine(body, 'td', cellsOf(line));
+    const linked = linkedConflictsText(links);
+    const addSums = (label: string, summed: readonly TableRow[]): void => {
+      const outcomes = versions.outcomes(summed);
+      const sums = columns.slice(1).map((column) => {
+        const sum = printedSummary(column, outcomes);
+        const isLinked = linked !== undefined && sum !== '' && column.spec?.kind === 'formula';
+        return isLinked ? paperText('linkedSummary', { sum }) : sum;
+      });
+      addLine(body, 'th', [`${visibleText(label)} (${printedCount(outcomes)})`, ...sums]);
+    };
+    for (const line of buildGridLines(lines, groups)) {
+      if (isGroup(line)) addSums(line.label || t('emptyChoice'), lines.slice(line.from, line.from + line.count));
+      else addLine(body, 'td', cellsOf(line), line);
     }
-    addSums(t('total'), shown);
+    addSums(t('total'), lines);
+    const shown = new Set(lines.map(({ key }) => key)).size;
     return printSheet(
-      shown.length < rows.length
-        ? t('printedPart', { folder: visibleFolder(bucket), shown: String(shown.length), count: String(rows.length) })
+      shown < rows.length
+        ? t('printedPart', { folder: visibleFolder(bucket), shown: String(shown), count: String(rows.length) })
         : visibleFolder(bucket),
-      [element],
+      linked === undefined ? [element] : [element, conflictMark(linked)],
     );
   }
 </script>

@@ -21,6 +21,7 @@
   import { isGroup, keyOfLine, lineOfRow, buildGridLines, rowOfLine, type Line } from './views/groups/grid-lines.ts';
   import SumRow from './views/groups/SumRow.svelte';
   import { InputMethod } from './cells/input-method.ts';
+  import { TypeAhead } from './cells/type-ahead.ts';
   import { gridWidths } from './columns.ts';
   import { getColumnCommands } from './heading/column-commands.svelte.ts';
   import { t } from './messages.ts';
@@ -175,6 +176,7 @@
   function onkeydown(event: KeyboardEvent): void {
     if (event.target !== scroller || inputMethod.takes(event)) return;
     if (editing.typed !== null) return passToEditor(event);
+    if (waitsForRename(event)) return;
     if (event.altKey) return void (handleAltKey(event) && event.preventDefault());
     if (!app.isReader && entersNewRow(event)) {
       event.preventDefault();
@@ -183,6 +185,18 @@
     const pageRows = Math.max(1, Math.floor((scroller?.clientHeight ?? 0) / ROW_PX) - 2);
     if (tabsAlong(event) || mark.move(event, pageRows) || (app.isReader ? openOnEnter(event) : handleCellKey(event)))
       event.preventDefault();
+  }
+
+  const typeAhead = new TypeAhead();
+
+  /** The cells of a row that is being renamed take their keys once the row has its new key. */
+  function waitsForRename(event: KeyboardEvent): boolean {
+    const renaming = mark.row && editing.renameOf(mark.row.key);
+    const ready = async (): Promise<boolean> => {
+      await renaming;
+      return cellReady();
+    };
+    return renaming !== undefined && typeAhead.holdFrom(event, ready);
   }
 
   /** Tab passes over a cell without editing it. At the end of a row, and from a selection, it leaves the grid. */
@@ -228,8 +242,8 @@
     onText: (text, isComposing) => records.compose(text, isComposing),
     cell: activeCell,
   });
-  /** An editable grid would raise a touch screen's keyboard. On the names, letters are shortcuts. */
-  const takesText = $derived(!isTouchScreen && mark.column > 0 && !app.isReader);
+  /** An editable grid would raise a touch screen's keyboard. */
+  const takesText = $derived(!isTouchScreen && mark.index >= 0 && !app.isReader);
   $effect(() => (takesText && scroller !== undefined ? inputMethod.attach(scroller) : undefined));
   $effect(() => void (editing.typed === null && inputMethod.reset()));
 
@@ -273,7 +287,6 @@
     else if (event.key === 'Enter') records.enter();
     else if (event.key === 'F2') records.edit();
     else if (event.key === 'Delete' || event.key === 'Backspace') records.clear();
-    else if (mark.column === 0) return false;
     else if (event.key === ' ' && editing.canToggle) void records.report(editing.toggle());
     else if (event.key.length === 1) records.edit(event.key);
     else return false;

@@ -37,6 +37,8 @@ import type { App } from '../../context/app.svelte.ts';
 import { isChange, displayMessageOf, type Unsubscribe } from '../../client/client.ts';
 import { oneAtATime } from '../../ui/one-at-a-time.ts';
 import { t } from './messages.ts';
+import { shownTitle } from '../../../main/shared/meaning/rows.ts';
+import { RowVersions } from './model/row-versions.ts';
 import { visible } from '../../../main/shared/visible.ts';
 
 /** The first page is small, about one screen, so that it appears at once. */
@@ -56,6 +58,11 @@ const SLICE_MS = 6;
 const SETTLED_PAUSE_MS = 50;
 
 export type TablePorts = SchemaPorts & LinkPorts & { readonly clock: Pick<App['clock'], 'nowMs'> };
+
+interface Grouped {
+  readonly rows: readonly TableRow[];
+  readonly groups: readonly RowGroup[];
+}
 
 export class RecordTable {
   readonly bucket: string;
@@ -78,6 +85,8 @@ export class RecordTable {
   #exemptKeys = $state.raw<ReadonlySet<string>>(new Set());
   /** The record that is being edited. If it is deleted remotely, its row stays until the editor closes. */
   #edited: { readonly key: string; readonly isGone: boolean } | null = null;
+  /** The new keys of the rows that the user is renaming. Such a row stays as it is until its rename has ended. */
+  #renames = $state.raw<ReadonlyMap<string, string>>(new Map());
   /** Counts the updates of single rows. */
   revision = $state(0);
   loading = $state(true);
@@ -95,7 +104,7 @@ export class RecordTable {
   groupBy = $state<string | null>(null);
 
   readonly #matches = $derived.by(() => this.#matching());
-  readonly #grouped = $derived.by(() => this.#grouping());
+  readonly #grouped = $derived.by(() => this.#grouping(this.#matches));
   readonly shown = $derived(this.#grouped.rows);
   /** Empty unless the rows are grouped. */
   readonly groups = $derived(this.#grouped.groups);
@@ -257,6 +266,33 @@ export class RecordTable {
     if (edited?.isGone === true) this.rows = this.rows.filter(({ key }) => key !== edited.key);
   }
 
+  /**
+   * Shows a row under its new key, in its old position.
+   * @param moving Resolves to whether the record has moved.
+   * @param onShown Called when the row has the new key.
+   */
+  async showRename(from: string, to: string, moving: Promise<boolean>, onShown: () => void): Promise<void> {
+    this.#renames = new Map([...this.#renames, [from, to]]);
+    const fetchRow = async () => (await this.#ports.client.rows({ bucket: this.bucket, only: [to] })).rows[0];
+    const record = await moving.then((hasMoved) => (hasMoved ? fetchRow() : undefined)).catch(() => undefined);
+    if (this.#isClosed) return;
+    this.#renames = new Map([...this.#renames].filter(([key]) => key !== from));
+    const renamed = record && shownRow(record);
+    if (renamed !== undefined && this.#edited?.key !== from) {
+      this.#exemptFromFilter([to]);
+      this.rows = this.rows.flatMap((row) => (row.key === from ? renamed : row.key === to ? [] : row));
+      onShown();
+    }
+    for (const key of [from, to]) this.#scheduleRefresh(key);
+  }
+
+  /** Like `shown` and `groups`, with a line for each version of a row in conflict. */
+  withVersions(): Grouped & { readonly versions: RowVersions } {
+    const [passing, exempt] = [this.isFiltered ? this.#passing() : () => true, this.#exemptKeys];
+    const versions = new RowVersions(this.rows, (row) => passing(row) || exempt.has(row.key));
+    return { ...this.#grouping(versions.lines), versions };
+  }
+
   /** Shows records that were changed or created locally. */
   showSaved(rows: readonly TableRow[]): void {
     this.#exemptFromFilter(rows.map(({ key }) => key));
@@ -354,7 +390,8 @@ export class RecordTable {
 
   /** A row's title, safe to display. */
   titleOf(row: TableRow): string {
-    return visible(this.columns[0]?.textOf(row) ?? row.key);
+    const renamed = this.#renames.get(row.key);
+    return visible(renamed === undefined ? (this.columns[0]?.textOf(row) ?? row.key) : shownTitle(renamed));
   }
 
   /** The columns that a view has chosen, in order. `null` shows all that are not hidden. */
@@ -434,10 +471,10 @@ export class RecordTable {
     return this.rows.filter((row) => passing(row) || exempt.has(row.key));
   }
 
-  #grouping(): { readonly rows: readonly TableRow[]; readonly groups: readonly RowGroup[] } {
+  #grouping(rows: readonly TableRow[]): Grouped {
     const column = this.groupBy === null ? undefined : this.#columns.named(this.groupBy);
-    if (column === undefined) return { rows: this.#matches, groups: [] };
-    return grouped(this.#matches, column, this.#order.column === column.name && this.#order.isDown, this.locale);
+    if (column === undefined) return { rows, groups: [] };
+    return grouped(rows, column, this.#order.column === column.name && this.#order.isDown, this.locale);
   }
 
   /** Ignores the filters of columns that no longer exist. @param except A further column whose filter is ignored. */
@@ -459,8 +496,9 @@ export class RecordTable {
   }
 
   #replace(requested: readonly string[], found: readonly TableRow[]): void {
-    const rows = found.map((row) => this.#withUnsaved(row));
-    const gone = new Set(requested);
+    const renaming = new Set([...this.#renames].flat());
+    const rows = found.filter(({ key }) => !renaming.has(key)).map((row) => this.#withUnsaved(row));
+    const gone = new Set(requested.filter((key) => !renaming.has(key)));
     // A fetched row is at least as new as a saved row that awaits display.
     for (const key of requested) this.#settled.delete(key);
     const read = new Map(rows.map((row) => [row.key, row]));
@@ -475,7 +513,12 @@ export class RecordTable {
     });
     const compare = this.#comparing();
     for (const row of read.values()) next = inserted(next, row, compare);
-    this.#columns.observeChanged(rows);
+    // A renamed row arrives with its former text, and its name field follows in a moment.
+    const texts = new Set(read.size > 0 ? this.rows.map(({ text }) => text) : []);
+    this.#columns.observeChanged(
+      rows.filter((row) => !read.has(row.key) || row.inConflict || !texts.has(row.text)),
+      next,
+    );
     this.rows = next;
     this.revision = untrack(() => this.revision) + 1;
   }

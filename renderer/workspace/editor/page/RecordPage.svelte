@@ -34,7 +34,7 @@
   $effect(() => {
     if (record.schema.isLoaded) record.entry.setSchema(record.schema);
   });
-  $effect(() => form.printAs(printedRecord(record, () => fields, pictures)));
+  $effect(() => form.printAs(printedRecord(record, pictures)));
 </script>
 
 {#if record.schema.isLoaded}

@@ -3,15 +3,20 @@ import type { ColumnSpec } from '../../../../main/contract/index.ts';
 import type { RecordField } from '../../../../main/shared/fields/record.ts';
 import { linksIn } from '../../../../main/shared/links/field-links.ts';
 import type { WrittenTarget } from '../../../../main/shared/links/targets.ts';
-import { shownTitle } from '../../../../main/shared/meaning/rows.ts';
+import { titleOfRow } from '../../../../main/shared/meaning/rows.ts';
 import { visible } from '../../../../main/shared/visible.ts';
 import { visibleFolder } from '../../../client/folder-names.ts';
+import { linkedConflictsText } from '../../../content/columns/linked-conflicts.ts';
+import { valuesIn } from '../../../content/columns/row-values.ts';
 import { valueNode } from '../../../content/columns/values/value-node.ts';
 import { valueView, type ValueView } from '../../../content/columns/values/value-view.ts';
 import type { Pictures } from '../../../content/files/picture-store.ts';
 import { pictureTargetsIn, renderForPrint } from '../../../content/notes/print.ts';
+import { shapeOf } from '../../../content/forms/shape.ts';
+import { conflictMark } from '../../../content/paper/versions.ts';
+import { bodyIn } from '../../../content/text/record-body.ts';
 import type { DeclaredRecord } from '../forms/columns/declared-record.svelte.ts';
-import { createElementWithText, printSheet, type Printable } from '../text/print-sheet.ts';
+import { createElementWithText, type Printable } from '../text/print-sheet.ts';
 import './printed-record.css';
 
 interface Property {
@@ -20,23 +25,21 @@ interface Property {
   readonly images: readonly (WrittenTarget & { readonly words: string })[];
 }
 
-export function printedRecord(
-  record: DeclaredRecord,
-  fields: () => readonly RecordField[],
-  pictures: Pictures,
-): Printable {
-  const body = (): string => record.body?.text ?? '';
+export function printedRecord(record: DeclaredRecord, pictures: Pictures): Printable {
+  const bodyOf = (text: string): string => bodyIn(text, record.bodyField)?.text ?? '';
   return {
-    async load() {
+    async load(texts) {
+      const properties = (): readonly Property[] => texts.flatMap((text) => propertiesOf(record, text));
       await Promise.all([record.schema.loaded, record.loadFormulas()]);
-      await record.links.settled(() => propertiesOf(record, fields()));
+      await record.links.settled(properties);
       await pictures.ready([
-        ...propertiesOf(record, fields()).flatMap(({ images }) => images),
-        ...pictureTargetsIn(body()),
+        ...properties().flatMap(({ images }) => images),
+        ...texts.flatMap((text) => pictureTargetsIn(bodyOf(text))),
       ]);
     },
-    sheet() {
-      const rows = propertiesOf(record, fields()).flatMap(({ label, view, images }) => [
+    header: () => visibleFolder(record.entry.bucket),
+    render(text) {
+      const rows = propertiesOf(record, text).flatMap(({ label, view, images }) => [
         createElementWithText('dt', visible(label)),
         createElementWithText(
           'dd',
@@ -47,19 +50,25 @@ export function printedRecord(
       ]);
       const list = createElementWithText('dl', '', ...rows);
       list.className = 'printed-properties';
-      return printSheet(visibleFolder(record.entry.bucket), [
-        createElementWithText('h1', visible(record.title ?? shownTitle(record.entry.key))),
+      return [
+        createElementWithText('h1', visible(titleOfRow(record.entry.key, record.columns, valuesIn(text)))),
         list,
-        ...renderForPrint(body(), (target, words) => pictures.element(target, words)),
-      ]);
+        ...renderForPrint(bodyOf(text), (target, words) => pictures.element(target, words)),
+      ];
+    },
+    footer() {
+      const text = linkedConflictsText(record.links);
+      return text === undefined ? [] : [conflictMark(text)];
     },
   };
 }
 
-function propertiesOf(record: DeclaredRecord, fields: readonly RecordField[]): readonly Property[] {
+function propertiesOf(record: DeclaredRecord, text: string): readonly Property[] {
+  const [shape, values] = [shapeOf(text), valuesIn(text)];
+  const fields = shape.form === 'record' ? shape.fields : [];
   const property = (label: string, field: RecordField | undefined, spec?: ColumnSpec): Property => ({
     label,
-    view: spec === undefined ? undeclaredView(record, field) : record.viewOf(spec),
+    view: spec === undefined ? undeclaredView(record, field) : record.viewOf(spec, values),
     images: linksIn(field?.text ?? '').flatMap(({ isPicture, target, words }) =>
       isPicture ? [{ kind: 'address', target, words }] : [],
     ),

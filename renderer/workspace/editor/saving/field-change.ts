@@ -46,14 +46,17 @@ export function withRowFields(row: TableRow, fields: ReadonlyMap<string, string 
   return rowWith(row, text, row.context);
 }
 
-/** A row without a context of its own keeps the one of the row that it replaces. */
+/** A row without a context of its own keeps the context and the versions of the row that it replaces. */
 export function withContextOf(row: TableRow, replaced: TableRow): TableRow {
-  return row.context === '' && row.text !== undefined ? rowWith(row, row.text, replaced.context) : row;
+  return row.context === '' && row.text !== undefined
+    ? rowWith(row, row.text, replaced.context, replaced.versions)
+    : row;
 }
 
-function rowWith(row: TableRow, text: string, context: string): TableRow {
+function rowWith(row: TableRow, text: string, context: string, versions = row.versions): TableRow {
   const { key, inConflict, disputed } = row;
-  return toTableRow({ key, text, context, siblings: inConflict ? 2 : 1, ...(disputed && { disputed }) }) ?? row;
+  const conflict = inConflict && { siblings: 2, ...(versions && { versions }) };
+  return toTableRow({ key, text, context, siblings: 1, ...conflict, ...(disputed && { disputed }) }) ?? row;
 }
 
 /** Whether the row is in a conflict that blocks all its fields, such as one with a deletion. */

@@ -7,9 +7,12 @@ import { fieldPlainText } from '../../../../main/shared/fields/record.ts';
 import { visible } from '../../../../main/shared/visible.ts';
 
 export interface Printable {
-  /** Fetches what the sheet needs and the screen has not loaded yet. */
-  load(): Promise<void>;
-  sheet(): HTMLElement;
+  /** Fetches what these texts need and the screen has not loaded yet. */
+  load(texts: readonly string[]): Promise<void>;
+  header(): string;
+  /** Renders the open text, or another version of it. */
+  render(text: string): readonly (HTMLElement | string)[];
+  footer(): readonly HTMLElement[];
 }
 
 /** The styles of `[data-print-sheet]` are in base.css. */
@@ -82,7 +85,10 @@ function withColumns(table: HTMLTableElement, from: number, to: number): HTMLTab
 
 export function bodyOf(text: string, shape: Shape | null): readonly HTMLElement[] {
   if (shape?.form !== 'checklist') {
-    const plain = createElementWithText('pre', text);
+    const plain = createElementWithText('pre', '');
+    // The versions of a conflict are compared by these elements.
+    for (const line of text.split('\n')) plain.append(createElementWithText('span', line), '\n');
+    plain.lastChild?.remove();
     plain.dataset['plain'] = '';
     return [plain];
   }

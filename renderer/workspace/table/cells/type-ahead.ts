@@ -1,9 +1,21 @@
-/** Holds the keys that are typed while their cell does not exist yet, and replays them in order once it does. */
+/** Holds the keys that are typed while their cell cannot take them, and replays them in order once it can. */
 
-const EDITING_KEYS = ['Tab', 'Enter', 'Escape', 'Backspace', 'ArrowUp', 'ArrowDown'];
+const EDITING_KEYS = [
+  'Tab',
+  'Enter',
+  'Escape',
+  'Backspace',
+  'Delete',
+  'F2',
+  'ArrowUp',
+  'ArrowDown',
+  'ArrowLeft',
+  'ArrowRight',
+];
 
 export class TypeAhead {
   #ready: Promise<boolean> | undefined;
+  readonly #keys: KeyboardEvent[] = [];
 
   /** @param ready Resolves to true when the cell has the focus. False discards the keys, and so does a click. */
   holdUntil(ready: Promise<boolean>): void {
@@ -13,12 +25,21 @@ export class TypeAhead {
     if (!isHolding) void this.#hold();
   }
 
+  /** Like `holdUntil`, beginning with a key that is being dispatched. @returns false if that key is not held. */
+  holdFrom(event: KeyboardEvent, ready: () => Promise<boolean>): boolean {
+    if (!isHeld(event)) return false;
+    event.preventDefault();
+    this.#keys.unshift(event);
+    this.holdUntil(ready());
+    return true;
+  }
+
   async #hold(): Promise<void> {
-    const keys: KeyboardEvent[] = [];
+    const keys = this.#keys;
     const holding = new AbortController();
     const options = { capture: true, signal: holding.signal };
     const hold = (event: KeyboardEvent): void => {
-      if (!event.isTrusted || !(isCharacter(event) || EDITING_KEYS.includes(event.key))) return;
+      if (!event.isTrusted || !isHeld(event)) return;
       event.preventDefault();
       event.stopPropagation();
       keys.push(event);
@@ -36,8 +57,13 @@ export class TypeAhead {
     } finally {
       holding.abort();
       this.#ready = undefined;
+      keys.length = 0;
     }
   }
+}
+
+function isHeld(event: KeyboardEvent): boolean {
+  return isCharacter(event) || EDITING_KEYS.includes(event.key);
 }
 
 /** Windows reports AltGr as Ctrl and Alt. */
@@ -50,8 +76,14 @@ function replay({ key, shiftKey }: KeyboardEvent): void {
   const target = document.activeElement;
   const event = new KeyboardEvent('keydown', { key, shiftKey, bubbles: true, cancelable: true });
   if (target?.dispatchEvent(event) !== true || !(target instanceof HTMLInputElement)) return;
-  if (key === 'Backspace') target.value = target.value.replace(/.$/u, '');
-  else if (key.length === 1) target.value += key;
+  const caret = target.selectionStart ?? target.value.length;
+  const before = caret - (/.$/u.exec(target.value.slice(0, caret))?.[0].length ?? 0);
+  const after = caret + (/^./u.exec(target.value.slice(caret))?.[0].length ?? 0);
+  if (key === 'ArrowLeft') return target.setSelectionRange(before, before);
+  if (key === 'ArrowRight') return target.setSelectionRange(after, after);
+  if (key === 'Backspace') target.setRangeText('', before, caret, 'end');
+  else if (key === 'Delete') target.setRangeText('', caret, after, 'end');
+  else if (key.length === 1) target.setRangeText(key, caret, caret, 'end');
   else return;
   target.dispatchEvent(new InputEvent('input', { bubbles: true }));
 }

@@ -13,6 +13,9 @@
   } from '../../../../main/shared/table/arrangement.ts';
   import { ALL_VIEW, viewsWithTabs } from '../../../../main/shared/table/colour-rules.ts';
   import { visible, visibleText } from '../../../../main/shared/visible.ts';
+  import type { TableRow } from '../../../../main/shared/table/rows.ts';
+  import { linkedConflictsText } from '../../../content/columns/linked-conflicts.ts';
+  import type { Column } from '../columns.ts';
   import { visibleFolder } from '../../../client/folder-names.ts';
   import Value from '../../../content/columns/values/Value.svelte';
   import LinkedText from '../../../ui/LinkedText.svelte';
@@ -22,7 +25,7 @@
   import RuleMark from '../colours/RuleMark.svelte';
   import { t } from '../messages.ts';
   import { RecordTable, LOADED_ROWS_MAX } from '../record-table.svelte.ts';
-  import { isGroup, keyOfLine, buildGridLines } from '../views/groups/grid-lines.ts';
+  import { isGroup, buildGridLines } from '../views/groups/grid-lines.ts';
   import { LAYOUT_ICONS } from '../views/layouts.ts';
   import { t as viewText } from '../views/messages.ts';
 
@@ -45,7 +48,14 @@
   const arrangement = $derived(saved === undefined ? DEFAULT_ARRANGEMENT : arrangementOf(saved, table.allColumns));
   const suspended = $derived(saved === undefined ? [] : suspendedFilters(saved, table.allColumns));
   const isViewGone = $derived(view !== '' && saved === undefined);
-  const rows = $derived(isViewGone ? [] : table.shown.slice(0, SHOWN_MAX));
+  const { rows: lines, groups, versions } = $derived(table.withVersions());
+  const keys = $derived([...new Set(lines.map(({ key }) => key))]);
+  const rows = $derived.by(() => {
+    const first = new Set(keys.slice(0, SHOWN_MAX));
+    // Groups refer to the lines by position, so the table ends at the first line that is left out.
+    const end = lines.findIndex(({ key }) => !first.has(key));
+    return isViewGone ? [] : lines.slice(0, end < 0 ? undefined : end);
+  });
   const Icon = $derived(LAYOUT_ICONS[arrangement.layout]);
   const title = $derived(visibleFolder(bucket) + (saved === undefined ? '' : ` · ${visible(saved.name)}`));
 
@@ -72,19 +82,24 @@
     return table.links.settled(() => table.columns.forEach(({ valueOf }) => rows.forEach((row) => valueOf(row))));
   }
 
+  function differs(line: TableRow, column: Column | undefined): '' | undefined {
+    return column !== undefined && versions.differs(line, column) ? '' : undefined;
+  }
+
   function summary(): string {
     if (table.error !== null) return rows.length === 0 ? t('loadFailed') : t('stale', { reason: table.error });
     if (table.loading) return t('loading');
     if (table.rows.length === 0 && app.buckets !== null && !app.allBuckets.includes(bucket)) return t('tableGone');
     if (isViewGone) return t('viewGone');
-    const count = table.shown.length;
+    const count = keys.length;
     const labels = suspended.map(({ field }) => visible(schema.column(field)?.label ?? field));
     return [
-      count > rows.length ? t('firstRows', { shown: rows.length, count }) : t('rows', { count }),
+      count > SHOWN_MAX ? t('firstRows', { shown: SHOWN_MAX, count }) : t('rows', { count }),
       table.isLoose && count > 0 && t('similarShown'),
       table.isTruncated && t('truncated', { count: LOADED_ROWS_MAX }),
       table.partial.length > 0 && t('partial'),
       labels.length > 0 && viewText('filtersSuspended', { count: labels.length, columns: labels.join(', ') }),
+      linkedConflictsText(table.links),
     ]
       .filter(Boolean)
       .join(' · ');
@@ -106,7 +121,7 @@
           </tr>
         </thead>
         <tbody>
-          {#each buildGridLines(rows, table.groups) as line (keyOfLine(line))}
+          {#each buildGridLines(rows, groups) as line, at (at)}
             {#if isGroup(line)}
               <tr>
                 <td class="group" colspan={table.columns.length}>{visibleText(line.label) || t('emptyChoice')}</td>
@@ -114,15 +129,15 @@
             {:else}
               {const rule = $derived(table.colourOf(line))}
               <tr class="row" data-testid="embedded-row">
-                <th scope="row">
+                <th scope="row" data-differs={differs(line, table.columns[0])}>
                   <a href={hrefOf({ screen: 'keys', bucket, key: line.key })}>{table.titleOf(line)}</a>
                   {#if rule !== undefined}<RuleMark {rule} />{/if}
-                  {#if line.inConflict}<span class="conflict">{t('conflict')}</span>
+                  {#if line.inConflict}<span class="conflict">{versions.markOf(line)}</span>
                   {:else if line.text === undefined}<span class="small-print">{t('offline')}</span>{/if}
                 </th>
                 {#each table.columns.slice(1) as column (column.name)}
                   {const shown = $derived(cellView(column, line, line.fields.get(column.name), table.links))}
-                  <td class={{ numeric: column.isNumeric }}>
+                  <td class={{ numeric: column.isNumeric }} data-differs={differs(line, column)}>
                     {#if shown.shape === 'text'}<LinkedText text={shown.text} />{:else}<Value view={shown} />{/if}
                   </td>
                 {/each}

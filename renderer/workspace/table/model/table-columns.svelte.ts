@@ -31,6 +31,8 @@ export class TableColumns {
    * qualified, so that a new column never pushes out one that the user may be editing.
    */
   #useful = $state.raw<ReadonlySet<string>>(new Set([NAME_COLUMN]));
+  /** The name field, while it is shown only because a changed row differs there. A rename changes the key first. */
+  #differing: string | undefined;
   /** The first rows, as they were loaded. They decide the width and alignment of computed columns. */
   #sample = $state.raw<readonly TableRow[]>([]);
   /** The widths that the user set, by column name. */
@@ -77,8 +79,12 @@ export class TableColumns {
     this.#observe(rows, []);
   }
 
-  /** Adds columns for rows that changed. A column that the user added stays visible, even if it repeats the name. */
-  observeChanged(rows: readonly TableRow[]): void {
+  /**
+   * Adds columns for rows that changed. A column that the user added stays visible, even if it repeats the name.
+   * @param all All rows, after the change.
+   */
+  observeChanged(rows: readonly TableRow[], all: readonly TableRow[]): void {
+    const { nameField = this.#differing } = this;
     // A row is sampled while it is still blank, so a formula may yield its first number only now.
     const formulas = this.all.filter(({ spec, isNumeric }) => spec?.kind === 'formula' && !isNumeric);
     const numeric = rows.find((row) => formulas.some(({ valueOf }) => typeof valueOf(row) === 'number'));
@@ -93,6 +99,9 @@ export class TableColumns {
         observed.has(field) || kind === inferredKind ? [] : field,
       ),
     );
+    this.#differing = nameField !== undefined && this.#useful.has(nameField) ? nameField : undefined;
+    if (this.#differing !== undefined && this.#repeatsNames(all, this.#differing))
+      this.#useful = new Set([...this.#useful].filter((name) => name !== nameField));
   }
 
   setWidth(name: string, widthPx: number): void {
@@ -110,13 +119,17 @@ export class TableColumns {
   #observe(rows: readonly TableRow[], useful: readonly string[]): void {
     this.#observed = withNewColumns(this.#observed, rows);
     const added = this.#observed.filter(
-      ({ name }) => !this.#useful.has(name) && (useful.includes(name) || !repeatsNames(rows, name)),
+      ({ name }) => !this.#useful.has(name) && (useful.includes(name) || !this.#repeatsNames(rows, name)),
     );
     if (added.length > 0) this.#useful = new Set([...this.#useful, ...added.map(({ name }) => name)]);
     if (this.#sample.length >= KIND_SAMPLE_ROWS) return;
     const sampled = new Set(this.#sample.map(({ key }) => key));
     const fresh = rows.slice(0, KIND_SAMPLE_ROWS).filter(({ key }) => !sampled.has(key));
     if (fresh.length > 0) this.#sample = [...this.#sample, ...fresh];
+  }
+
+  #repeatsNames(rows: readonly TableRow[], field: string): boolean {
+    return repeatsNames(rows, field, this.#schema.column(field));
   }
 
   #build(): readonly Column[] {

@@ -1,5 +1,5 @@
 /** Edits the active cell or the whole selection of a table. A cell is saved when the user leaves it. */
-import { visibleTitle } from '../../../../main/shared/meaning/rows.ts';
+import { retitledRow, shownTitle, visibleTitle } from '../../../../main/shared/meaning/rows.ts';
 import { visible, visibleText } from '../../../../main/shared/visible.ts';
 import {
   controlOf,
@@ -36,6 +36,7 @@ import type { RecordTable } from '../record-table.svelte.ts';
 import type { EditedCell } from './table-typing.svelte.ts';
 import type { StepResult } from '../../history/deletion/deleted-records.ts';
 import { newWriteId } from '../../../../main/shared/write-id.ts';
+import { typedTitle, validateName } from '../../../client/key-name.ts';
 import { displayMessageOf } from '../../../client/client.ts';
 import type { Revert, UndoStack, UndoStep } from '../../../context/undo/undo-stack.svelte.ts';
 import { t } from './messages.ts';
@@ -63,6 +64,8 @@ interface EditingPorts extends EditPorts {
   readonly jobs: JobPorts;
   readonly writer: RowWriter;
   readonly undo: UndoStack;
+  /** Moves a row to another key. It reports a failure itself, and then resolves to false. */
+  readonly rename: (from: string, to: string) => Promise<boolean>;
   /** Reports a refused addition, and the cells that a retry skipped because others had changed them. */
   readonly onNotice?: (notice: StepNotice) => void;
 }
@@ -83,6 +86,8 @@ export class CellEditing {
   #onEditorClosed: (() => void) | undefined;
   /** The cells of closed pickers whose value is not known yet. A newer edit of a cell removes its entry. */
   #latePicks = $state.raw<readonly OpenCell[]>([]);
+  /** The running renames, by the row's former key. */
+  #renames = $state.raw<ReadonlyMap<string, Promise<void>>>(new Map());
   /** The running jobs, and the one that started last. */
   #jobs = $state.raw<readonly JobStep[]>([]);
 
@@ -90,7 +95,7 @@ export class CellEditing {
   typed = $state<string | null>(null);
   /** The control of the open cell editor. A `picker` only starts with `typed`, and ends with `pick` or `cancel`. */
   control = $state('line');
-  /** The cell editor is open in the first column, on the field of the title column. */
+  /** The cell editor is open in the first column, on the field of the title column or else on the key. */
   isTitle = $state(false);
   /** The grid receives the input of an input method, so the cell editor must not take the focus. */
   isComposed = false;
@@ -102,6 +107,7 @@ export class CellEditing {
   readonly isSettled = $derived.by(
     () =>
       this.typed === null &&
+      this.#renames.size === 0 &&
       this.#latePicks.length === 0 &&
       this.#jobs.every(({ isRunning, job }) => !isRunning || job !== null) &&
       this.#writer.unsaved.length === 0,
@@ -150,14 +156,14 @@ export class CellEditing {
     const field = row?.fields.get(column);
     if (row !== undefined && isCellLocked(row, column)) return 'in-conflict';
     if (!fitsCell(undefined, kind)) return 'computed';
-    if (row?.text === undefined || column === NAME_COLUMN || !fitsCell(field, kind)) return 'elsewhere';
+    if (row?.text === undefined || !fitsCell(field, kind)) return 'elsewhere';
     // A title is edited alone, so it cannot fill the other selected cells.
     if (isTitle) this.#selection.set(this.#selection.index, 0);
     this.isTitle = isTitle;
     this.#cell = { seen: row, column, kind, writeId: newWriteId() };
     this.#table.hold(row.key);
     this.control = controlOf(field, kind);
-    this.typed = typed ?? (this.control === 'picker' ? '' : editorText(field, kind));
+    this.typed = typed ?? (this.control === 'picker' ? '' : textOfCell(this.#cell));
     this.isLiteral = typed === undefined && this.typed.startsWith('-');
     this.validationError = null;
     return 'editing';
@@ -175,7 +181,7 @@ export class CellEditing {
 
   /** The edited record with the typed value applied, or `null` if the cell editor is closed. */
   get editedCell(): EditedCell | null {
-    if (this.typed === null || this.#cell === undefined) return null;
+    if (this.typed === null || this.#cell === undefined || this.#cell.column === NAME_COLUMN) return null;
     const { seen: row, column } = this.#cell;
     const input = this.#input;
     const text = row.text ?? '{}';
@@ -200,7 +206,7 @@ export class CellEditing {
 
   get isChanged(): boolean {
     if (!this.isTyping) return false;
-    return this.expanded?.text !== editorText(this.#cell?.seen.fields.get(this.#cell.column), this.#cell?.kind);
+    return this.#cell !== undefined && this.expanded?.text !== textOfCell(this.#cell);
   }
 
   cancel(): void {
@@ -218,6 +224,7 @@ export class CellEditing {
     const cell = this.#cell;
     if (cell === undefined || this.typed === null) return true;
     if (this.control === 'picker') return false;
+    if (cell.column === NAME_COLUMN) return this.#commitName(cell.seen.key, typedTitle(this.typed));
     const input = this.#input;
     if (input !== undefined && 'fault' in input) {
       this.validationError = input.fault;
@@ -226,6 +233,27 @@ export class CellEditing {
     const changes = this.#openCellChange();
     this.cancel();
     void this.#save(changes);
+    return true;
+  }
+
+  /** The running rename of a row. It resolves when the table shows the outcome. */
+  renameOf(key: string): Promise<void> | undefined {
+    return this.#renames.get(key);
+  }
+
+  /** An empty name leaves the row as it is, as on its page. */
+  #commitName(from: string, name: string): boolean {
+    const to = name === '' || name === shownTitle(from) ? from : retitledRow(from, name);
+    const isTaken = to !== from && this.#table.rows.some(({ key }) => key === to);
+    this.validationError = isTaken ? t('nameTaken', { record: visibleTitle(to) }) : validateName('key', to);
+    if (to !== from && this.validationError !== null) return false;
+    this.cancel();
+    if (to === from) return true;
+    const moving = this.written().then(() => this.#ports.rename(from, to));
+    const shown = this.#table
+      .showRename(from, to, moving, () => this.#selection.followRename(from, to))
+      .then(() => void (this.#renames = new Map([...this.#renames].filter(([key]) => key !== from))));
+    this.#renames = new Map([...this.#renames, [from, shown]]);
     return true;
   }
 
@@ -517,10 +545,11 @@ export class CellEditing {
     return [{ seen, column, isTyped: true, ...('fault' in input ? invalid : { written: input.written }) }];
   }
 
-  /** The parsed text of the cell editor; `undefined` if it is closed or unchanged. */
+  /** The parsed text of the cell editor; `undefined` if it is closed, unchanged or on a key. */
   get #input(): ReturnType<typeof parseCell> | undefined {
     if (this.typed === null || this.#cell === undefined || !this.isChanged) return undefined;
     const { seen, column, kind } = this.#cell;
+    if (column === NAME_COLUMN) return undefined;
     return parseCell(this.expanded?.text ?? this.typed, seen.fields.get(column), kind);
   }
 
@@ -547,8 +576,9 @@ export class CellEditing {
   /** The field that the active cell edits. */
   get #activeField(): { readonly column: string; readonly kind: CellKind; readonly isTitle: boolean } {
     const column = this.#column;
-    const title = column === NAME_COLUMN ? this.#table.titleColumn?.spec : undefined;
-    return { column: title?.field ?? column, kind: title ?? kindIn(this.#table, column), isTitle: title !== undefined };
+    if (column !== NAME_COLUMN) return { column, kind: kindIn(this.#table, column), isTitle: false };
+    const title = this.#table.titleColumn?.spec ?? { field: NAME_COLUMN, label: '', kind: 'text' };
+    return { column: title.field, kind: title, isTitle: true };
   }
 
   /** The selected columns, excluding the name column and formulas. */
@@ -598,6 +628,10 @@ export class CellEditing {
   #dropLatePicks(isDropped: (cell: OpenCell) => boolean): void {
     if (this.#latePicks.some(isDropped)) this.#latePicks = this.#latePicks.filter((cell) => !isDropped(cell));
   }
+}
+
+function textOfCell({ seen, column, kind }: OpenCell): string {
+  return column === NAME_COLUMN ? shownTitle(seen.key) : editorText(seen.fields.get(column), kind);
 }
 
 function isSameCell(one: OpenCell, other: OpenCell | undefined): boolean {

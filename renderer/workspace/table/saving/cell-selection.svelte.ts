@@ -79,6 +79,11 @@ export class CellSelection {
     this.#activate(to);
   }
 
+  /** Keeps a renamed row active. */
+  followRename(from: string, to: string): void {
+    if (this.#place?.key === from) this.#place = { ...this.#place, key: to };
+  }
+
   /** Selects all shown cells without moving the active cell. */
   selectAll(): void {
     this.#select({ top: 0, bottom: this.#table.shown.length - 1, left: 0, right: this.#table.columns.length - 1 });

@@ -92,6 +92,11 @@ export class TableSession {
         follow: (job, onChange) => followJob(app, job.id, onChange),
       },
       followRecord: (params) => app.client.followRecord(params),
+      rename: async (key, to) => {
+        if (await app.moves.move({ bucket, key, isFolder: false }, { bucket, key: to })) return true;
+        if (app.moves.error !== null) this.#report({ tone: 'error', text: app.moves.error });
+        return false;
+      },
       writer,
       undo: app.undo,
       onNotice: this.#report,

@@ -1,6 +1,9 @@
 /** The open record as its folder's declared columns describe it: its columns, linked records, formulas and counts. */
+import { untrack } from 'svelte';
 import type { compileFormulas } from '../../../../../main/shared/formula/formulas.ts';
 import { titleCell } from '../../../../../main/shared/meaning/rows.ts';
+import { titleColumn } from '../../../../../main/shared/columns/roles.ts';
+import { isNameOfRow } from '../../../../../main/shared/table/rows.ts';
 import type { ColumnSpec } from '../../../../../main/contract/index.ts';
 import { bodyFieldOf } from '../../../../../main/shared/merge/body-field.ts';
 import { valueView, type ValueView } from '../../../../content/columns/values/value-view.ts';
@@ -26,7 +29,9 @@ export class DeclaredRecord {
   readonly title = $derived.by(() => titleCell(this.columns, this.#values ?? {}));
   /** The columns that the page shows between title and body. */
   readonly properties = $derived.by(() =>
-    this.columns.filter(({ field }) => field !== this.#shownTitle && field !== this.#shownBody),
+    this.columns.filter(
+      ({ field }) => field !== this.#shownTitle && field !== this.#shownBody && field !== this.#nameField,
+    ),
   );
   /** The fields that are not shown as undeclared ones: the body, and those of columns, even deleted ones. */
   readonly takenFields = $derived.by(
@@ -34,6 +39,11 @@ export class DeclaredRecord {
   );
 
   readonly #shownTitle = $derived.by(() => titleFieldOf(this.columns, this.entry.text)?.spec.field);
+  /** The first column, if it only repeats the key. It is never hidden while the user types the key into it. */
+  readonly #nameField = $derived.by(() =>
+    this.#openedWithName && this.#repeatsKey() ? this.columns[0]?.field : undefined,
+  );
+  readonly #openedWithName = $derived.by(() => (void this.columns, untrack(() => this.#repeatsKey())));
   readonly #shownBody = $derived.by(() => this.body && this.bodyField);
   readonly #app: App;
   #compile = $state.raw<typeof compileFormulas>();
@@ -63,12 +73,17 @@ export class DeclaredRecord {
   }
 
   /** The column's value, including unsaved edits. A formula is empty until the interpreter has loaded. */
-  viewOf(spec: ColumnSpec): ValueView {
-    const values = this.#values ?? {};
+  viewOf(spec: ColumnSpec, values = this.#values ?? {}): ValueView {
     if (spec.kind !== 'formula')
       return valueView(Object.hasOwn(values, spec.field) ? values[spec.field] : null, spec, this.links);
     const result = this.#formulas?.valueOf(spec.field, { key: this.entry.key, values });
     return valueView(result ?? null, this.#formulas?.shown(spec) ?? spec, this.links);
+  }
+
+  #repeatsKey(): boolean {
+    const [first] = this.columns;
+    if (first?.kind !== 'text' || titleColumn(this.columns) !== undefined) return false;
+    return isNameOfRow(this.entry.key, this.#values?.[first.field], first);
   }
 
   close(): void {

@@ -41,7 +41,7 @@ test('a page has its records’ values and counts the rest', async () => {
   assert.deepEqual(page, {
     rows: [
       { key: 'a', text: '{"n":1}', context: await contextOf('a'), siblings: 1 },
-      { key: 'b', text: '{"n":3}', context: await contextOf('b'), siblings: 2 },
+      { key: 'b', text: '{"n":3}', context: await contextOf('b'), siblings: 2, versions: ['{"n":2}', '{"n":3}'] },
     ],
     others: 1,
     files: ['note.md'],

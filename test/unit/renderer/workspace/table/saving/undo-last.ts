@@ -28,6 +28,7 @@ export function undoableEditing(
     undo,
     writer: newWriter(table.bucket),
     followRecord: async ({ bucket, key }) => ({ found: { name: { bucket, key }, read: NOTHING_READ } }),
+    rename: async () => false,
     ...ports,
   });
   windows.set(editing, { undo, toasts });
