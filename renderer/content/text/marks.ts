@@ -1,7 +1,8 @@
 /** Positions other windows' unsaved typing in the local text. */
 import type { TypedSplice, TypingWindow } from '../../../main/contract/index.ts';
 import { insertionAt, isBlankAt, LINE_BREAK, rebasePiece, separated, standsFirst, type Piece } from './rebase.ts';
-import { goesFirst, rebaseTyping, type SavedText, type Typist } from './unsaved.ts';
+import { withoutRivals, type Typing } from './rival-marks.ts';
+import { applySplices, goesFirst, rebaseTyping, type SavedText, type Typist } from './unsaved.ts';
 
 /** An insertion at `from`, a deletion from `from` to `to`, or just a cursor. */
 export interface Mark extends Piece {
@@ -19,7 +20,10 @@ export function computeTypingMarks(
   if (newest === undefined) return [];
   const { text, by } = newest;
   const typing = windows
-    .flatMap((other) => rebaseTyping(saved, other.unsaved, other.member).map((piece) => ({ piece, other })))
+    .flatMap((other) => {
+      const source = typingOf(saved, other);
+      return rebaseTyping(saved, other.unsaved, other.member).map((piece) => ({ piece, other, source }));
+    })
     .sort(
       (a, b) =>
         a.piece.from - b.piece.from ||
@@ -32,16 +36,26 @@ export function computeTypingMarks(
     const twin = own && typing.find(({ piece }) => isSameSplice(own, piece))?.other;
     return twin !== undefined && goesFirst(twin, self, by) ? twin : self;
   };
-  const marks = typing.flatMap(({ piece, other }, at) => {
+  const marks = typing.flatMap(({ piece, other, source }, at) => {
     const isFirst = standsFirst(piece.insert, insertionAt(mine, piece.from), goesFirst(other, ownerAt(piece.from), by));
     const earlier = pieces.slice(0, at);
     const isRepeated = isShareable(text, piece) && [...mine, ...earlier].some((one) => isSameSplice(one, piece));
     const drawn = isRepeated
       ? { from: piece.to, to: piece.to, insert: '', cursor: piece.cursor === null ? null : 0 }
       : (separated(text, piece, mine, isFirst) ?? separated(text, piece, earlier, false) ?? piece);
-    return rebasePiece(drawn, mine, isFirst).map((one) => ({ ...one, member: other.member }));
+    return rebasePiece(drawn, mine, isFirst).map((one) => ({ ...one, member: other.member, typing: source }));
   });
-  return marks.sort((a, b) => a.from - b.from);
+  marks.sort((a, b) => a.from - b.from);
+  return withoutRivals(applySplices(text, mine), marks).map(({ typing: _, ...mark }) => mark);
+}
+
+/** A window's edits of the newest saved text that it has too. */
+function typingOf(saved: readonly SavedText[], { unsaved }: TypingWindow): Typing {
+  for (const { text, fingerprint } of saved) {
+    const splices = unsaved.over.find((one) => one.saved === fingerprint)?.splices;
+    if (splices !== undefined) return { base: text, splices };
+  }
+  return { base: '', splices: [] };
 }
 
 /** New lines and text on a blank line are never shared: two items may begin alike. */

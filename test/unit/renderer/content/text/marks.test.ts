@@ -8,6 +8,7 @@ import { previewTable } from '../../../../../renderer/content/notes/table-previe
 import { parseMarkdownTable } from '../../../../../renderer/content/text/table-text.ts';
 import type { DrawnMark } from '../../../../../renderer/content/notes/remote-marks.ts';
 import { computeTypingMarks, type Mark } from '../../../../../renderer/content/text/marks.ts';
+import { NUMBER, WORD } from '../../../../../renderer/content/text/tokens.ts';
 import {
   NOTHING_TYPED,
   typedSplices,
@@ -66,18 +67,19 @@ const window = (
   cursor: number | null = null,
 ): TypingWindow => ({ key: 'k', member: name, window: name, unsaved: unsavedOf(text, saved, name, cursor) });
 
-const letters = fc.string({ unit: fc.constantFrom('a', 'b', '\n', '😀'), maxLength: 14 });
+/** Signs form no words, so no window is a rival. */
+const signs = fc.string({ unit: fc.constantFrom('!', '?', '\n', '😀'), maxLength: 14 });
 const edit = fc.record({
   at: fc.nat(14),
   length: fc.nat(4),
-  insert: fc.string({ unit: fc.constantFrom('x', 'y', '\n'), maxLength: 3 }),
+  insert: fc.string({ unit: fc.constantFrom('#', '%', '\n'), maxLength: 3 }),
 });
 const edited = (text: string, edits: readonly { at: number; length: number; insert: string }[]): string =>
   edits.reduce((now, { at, length, insert }) => now.slice(0, at) + insert + now.slice(at + length), text);
 
 test('all windows see the same text, whatever each has typed', () => {
   fc.assert(
-    fc.property(letters, fc.array(fc.array(edit, { maxLength: 3 }), { minLength: 2, maxLength: 4 }), (text, all) => {
+    fc.property(signs, fc.array(fc.array(edit, { maxLength: 3 }), { minLength: 2, maxLength: 4 }), (text, all) => {
       const saved = savedAs(text);
       const texts = all.map((edits) => edited(text, edits));
       const names = texts.map((_, index) => `w${index}`);
@@ -94,6 +96,37 @@ test('all windows see the same text, whatever each has typed', () => {
           typist(name),
         );
         assert.equal(seen(texts[index] ?? '', marks), whole, name);
+      }
+    }),
+    { ...SEED, numRuns: 3_000 },
+  );
+});
+
+test('a rival’s correction is drawn only as a cursor, before and after the own save', () => {
+  const saved = savedAs('Heat to 55, then stir');
+  const ben = window('ben', 'Heat to 52, then stir well', saved, 10);
+  for (const mine of ['5', '58', '550', '-55'].map((number) => `Heat to ${number}, then stir`))
+    for (const known of [saved, withSaved(saved, mine, 'anna')]) {
+      const marks = marksIn(mine, known, [ben], typist('anna'));
+      assert.equal(seen(mine, marks), `${mine} well`);
+      assert.equal(marks.filter(({ cursor }) => cursor !== null).length, 1);
+    }
+});
+
+test('every word and number on a screen was written by somebody', () => {
+  const unit = fc.constantFrom('5', '8', '2', '000', 'a', 'b', '.', '-', ' ', ' ', '\n');
+  const retyping = fc.record({ at: fc.nat(10), length: fc.nat(2), insert: fc.string({ unit, maxLength: 2 }) });
+  const people = fc.array(fc.array(retyping, { maxLength: 2 }), { minLength: 2, maxLength: 4 });
+  fc.assert(
+    fc.property(fc.string({ unit, maxLength: 10 }), people, fc.boolean(), (text, all, hasSaved) => {
+      const texts = all.map((edits) => edited(text, edits));
+      const [mine = '', ...others] = texts;
+      const windows = others.map((one, index) => window(`w${index}`, one, savedAs(text)));
+      const saved = hasSaved ? withSaved(savedAs(text), mine, 'me') : savedAs(text);
+      const shown = seen(mine, marksIn(mine, saved, windows, typist('me')));
+      for (const pattern of [WORD, NUMBER]) {
+        const written = texts.flatMap((one) => one.match(pattern) ?? []);
+        for (const token of shown.match(pattern) ?? []) assert.ok(written.includes(token), `nobody wrote ${token}`);
       }
     }),
     { ...SEED, numRuns: 3_000 },
