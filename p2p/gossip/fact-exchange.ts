@@ -34,7 +34,7 @@ const DELTA_BYTES_MAX = 256 * 1024;
 export interface FactSink {
   readonly records: (from: MemberId, records: readonly MemberRecord[]) => void;
   readonly statements: (from: MemberId, statements: readonly Statement[]) => void;
-  readonly bucket: (record: BucketRecord) => void;
+  readonly buckets: (records: readonly BucketRecord[]) => void;
   /** Called when an editor or administrator reports the same facts as this member has. */
   readonly confirmed: (by: MemberId) => void;
   /** Called on a reader with settings that an editor or administrator does not share. */
@@ -106,7 +106,7 @@ export class FactExchange {
       decodeEach(this.#kernel, from, message.records, (bytes) => decodeRecord(bytes.slice())),
     );
     const buckets = this.#team.access.isReader(from) ? [] : message.buckets;
-    for (const record of decodeEach(this.#kernel, from, buckets, decodeBucketRecord)) this.#sink.bucket(record);
+    this.#sink.buckets(decodeEach(this.#kernel, from, buckets, decodeBucketRecord));
     const wanted = message.wanted.flatMap((name) => facts.get(name) ?? []);
     if (wanted.length > 0) this.#sendDelta(from, wanted, []);
     const isProgress = !bytesEqual(before, facts.root());

@@ -155,6 +155,8 @@ export class App {
   #areFoldersPartial = false;
   /** The reported buckets that a listing has already looked for. A report can outlast its bucket. */
   readonly #sought = new Set<string>();
+  /** The folders that have lost keys since they were last checked for content. */
+  readonly #shrunk = new Set<string>();
   /** When a partial bucket listing first came back empty. */
   #emptySinceMs: number | undefined;
   /** Coalesced, because an import can write thousands of records before their folder is listed. */
@@ -171,7 +173,7 @@ export class App {
     this.client = client;
     this.people = new PeopleState(client);
     providePeople(this.people);
-    this.createdFolders = new CreatedFolders(client);
+    this.createdFolders = new CreatedFolders(client, (bucket) => this.#recheckFolder(bucket));
     this.#folders = new FoldersWithNotes(client, (bucket) => this.createdFolders.wasRemoved(bucket));
     client.setLossMessage(() => this.connectionLostText);
     client.onConnection((state) => {
@@ -329,10 +331,24 @@ export class App {
       this.allBuckets = all;
       this.#withNotes = this.#folders.of(all);
       // Empty folders are removed from the list afterwards, without delaying it.
-      void this.#folders.check(all).then((foundEmpty) => {
-        if (foundEmpty) this.#withNotes = this.#folders.of(all);
-      });
+      void this.#hideEmpty(all);
     });
+  }
+
+  async #hideEmpty(folders: readonly string[]): Promise<void> {
+    if ((await this.#folders.check(folders)) && this.#withNotes !== null)
+      this.#withNotes = this.#folders.of(this.allBuckets);
+  }
+
+  /** A deletion may have removed the folder's last key. The deletions of a burst share one listing. */
+  #recheckFolder(bucket: string): void {
+    this.#folders.forget(bucket);
+    if (this.#shrunk.has(bucket)) return;
+    this.#shrunk.add(bucket);
+    pausableTimeout(() => {
+      this.#shrunk.delete(bucket);
+      void this.#hideEmpty([bucket]);
+    }, AFTER_WRITE_MS);
   }
 
   /**
@@ -402,7 +418,7 @@ export class App {
         return;
       case 'delete':
         this.#scheduleStatusRefresh();
-        this.#folders.forget(event.bucket);
+        this.#recheckFolder(event.bucket);
         return;
       case 'copies':
       case 'edits':

@@ -6,8 +6,12 @@ export class CreatedFolders {
   #made = $state.raw<readonly string[]>([]);
   #declared = $state.raw<readonly string[]>([]);
   readonly all: readonly string[] = $derived([...new Set([...this.#made, ...this.#declared])]);
+  readonly #onRemoved: (bucket: string) => void;
+  #removed: ReadonlySet<string> | undefined;
 
-  constructor(client: Pick<Api, 'madeFolders' | 'keepFolder' | 'declaredTables'>) {
+  /** @param onRemoved Is called for each folder that somebody has deleted in a window since the last refresh. */
+  constructor(client: Pick<Api, 'madeFolders' | 'keepFolder' | 'declaredTables'>, onRemoved: (bucket: string) => void) {
+    this.#onRemoved = onRemoved;
     this.#client = client;
   }
 
@@ -19,6 +23,8 @@ export class CreatedFolders {
     const found = await this.#client.madeFolders({}).catch(() => null);
     if (found === null) return [];
     if (String(found.folders) !== String(this.#made)) this.#made = found.folders;
+    for (const bucket of found.removed ?? []) if (this.#removed?.has(bucket) === false) this.#onRemoved(bucket);
+    this.#removed = new Set(found.removed);
     if (this.#declared.some((one) => found.removed?.includes(one))) await this.refreshDeclared();
     return found.reported ?? [];
   }

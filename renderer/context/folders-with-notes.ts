@@ -12,6 +12,8 @@ export class FoldersWithNotes {
   readonly #wasRemoved: (folder: string) => Promise<boolean>;
   /** Whether each folder has content. An unchecked folder is assumed to have some. */
   readonly #hasContent = new Map<string, boolean>();
+  /** Identifies a folder's checks since its last change. The listing of an earlier check may be outdated. */
+  readonly #checks = new Map<string, object>();
 
   constructor(api: Pick<Api, 'keys'>, wasRemoved: (folder: string) => Promise<boolean>) {
     this.#wasRemoved = wasRemoved;
@@ -24,11 +26,13 @@ export class FoldersWithNotes {
 
   written(folder: string): void {
     this.#hasContent.set(folder, true);
+    this.#checks.delete(folder);
   }
 
   /** Call this after a deletion, which may have removed the folder's last key. */
   forget(folder: string): void {
     this.#hasContent.delete(folder);
+    this.#checks.delete(folder);
   }
 
   /** Checks the unchecked folders. Returns true if any of them is empty. */
@@ -38,6 +42,8 @@ export class FoldersWithNotes {
       folders.filter((folder) => !this.#hasContent.has(folder)),
       CONCURRENCY,
       async (folder) => {
+        const check = this.#checks.get(folder) ?? {};
+        this.#checks.set(folder, check);
         const page = await this.#api.keys({ bucket: folder, limit: 1 }).catch(() => null);
         // An offline device may hold the folder's keys, so only a complete listing proves it empty. Otherwise the
         // folder stays visible and is checked again next time, unless somebody has deleted it.
@@ -46,6 +52,7 @@ export class FoldersWithNotes {
           (page.partial ?? []).length === 0 &&
           ((page.maybeStale !== true && (page.away ?? []).length === 0) ||
             (page.keys.length === 0 && (await this.#wasRemoved(folder))));
+        if (this.#checks.get(folder) !== check) return;
         const isEmpty = isComplete && page.keys.length === 0 && page.next === undefined;
         if (page !== null && (isComplete || page.keys.length > 0)) this.#hasContent.set(folder, !isEmpty);
         foundEmpty ||= isEmpty;

@@ -184,7 +184,8 @@ test('a phone has its own person, which the whole team sees', async (t) => {
     () => 'Clio',
   );
   assert.equal((await team.run(phone.call('due', {}))).total, 1);
-  assert.deepEqual([await dueOn(ada), await dueOn(ben)], [[], []]);
+  // The alias may reach Ben before the report that names the phone's user.
+  await team.until(async () => assert.deepEqual([await dueOn(ada), await dueOn(ben)], [[], []]), 30_000);
   await ada.call('changePhone', { phoneId, person: 'Ada', samePerson: false });
   await assign(ada, 'Ada');
   await agree('Ada', 'Adah', 'Ben', 'Clio=Cleo');

@@ -50,6 +50,21 @@ test('a rename is one write, and keeps mirror, limit and settings', TIMEOUT, asy
   assert.equal((await ada.call('getBucket', { bucket })).historyVersions, 77);
 });
 
+test('a team’s first title is readable at its last event, also after a time offline', TIMEOUT, async (t) => {
+  for (const isApart of [false, true]) {
+    const { team, ada, ben } = await formTeam(t, ['ada', 'ben']);
+    let shown: unknown;
+    const { dispatch } = ben.member;
+    dispatch.onEvent(({ type }) => {
+      if (type === 'title') void dispatch.call('folderTitles', {}).then(({ folders }) => (shown = folders[0]?.title));
+    });
+    if (isApart) await team.separate([ada], [ben]);
+    await rename(ada, bucket, 'Tools');
+    if (isApart) await team.heal();
+    await team.until(() => assert.equal(shown, 'Tools'), isApart ? 60_000 : 500);
+  }
+});
+
 test('what a teammate adds and deletes apart belongs to the renamed folder', TIMEOUT, async (t) => {
   const { team, ada, ben } = await formTeam(t, ['ada', 'ben']);
   for (const key of ['kept', 'junk']) await write(ada, bucket, key);

@@ -3,19 +3,15 @@ import type { Engine } from '../../base/engine/engine.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { WorkQueue } from '../../base/runtime/work-queue.ts';
 import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
-import { Registry } from '../ids/registry.ts';
 import { hasComments } from './format.ts';
 import { parseThreadKey } from './thread-format.ts';
 
 const DELAY_MS = 250;
-const SETTINGS_MS = 1_000;
 
 /** Emits an event when a thread may have changed. Returns its queue, to which the caller can add other causes. */
 export function reportComments(scope: Scope, engine: Engine, type: 'comments' | 'inbox' = 'comments'): WorkQueue {
   const events = new WorkQueue(scope, {
     run() {
-      // The team's first comment may arrive before the settings of its buckets, which no notice reports.
-      if (!hasComments(engine) || !new Registry(engine).exists) return Promise.resolve({ retryMs: SETTINGS_MS });
       scope.emit({ type });
       return Promise.resolve('done');
     },

@@ -172,8 +172,6 @@ export class People {
   }
 
   async #read(): Promise<Progress> {
-    // The first alias may arrive before the settings of its bucket, which no notice reports.
-    if (!hasAliases(this.#init.engine)) return 'retry';
     this.#addStored(await readAliases(this.#init.engine));
     return 'done';
   }

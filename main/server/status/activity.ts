@@ -191,8 +191,8 @@ export class ActivityLog {
   }
 
   /** Logs a write to a folder's schema, unless it only joins concurrent versions. */
-  columnsChanged(folder: string, { kind, by: member, writtenAt, isMergedByItself }: KeyChange): void {
-    if (kind === 'resolved' || isMergedByItself === true) return;
+  columnsChanged(folder: string, { kind, by: member, writtenAt, isMergedByItself, isRepeated }: KeyChange): void {
+    if (kind === 'resolved' || isMergedByItself === true || isRepeated === true) return;
     const fact = { kind: 'columns', folder, member, writtenAt: toIso(writtenAt) } as const;
     this.#add(this.#events, `columns\0${folder}\0${member}`, () => fact);
   }

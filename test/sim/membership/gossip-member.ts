@@ -78,7 +78,7 @@ export class GossipMember {
       statements: () => undefined,
       confirmed: () => undefined,
       unshared: () => undefined,
-      bucket: (record) => this.desk.offerBucket(record),
+      buckets: (records) => this.desk.offerBuckets(records),
     });
   }
 

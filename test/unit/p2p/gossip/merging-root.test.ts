@@ -26,7 +26,7 @@ function contacts(ours: BucketRecord, theirs: BucketRecord) {
   const gossip = new Gossip(kernel, team, fencing, {
     records: () => undefined,
     statements: () => undefined,
-    bucket: () => undefined,
+    buckets: () => undefined,
     confirmed: () => undefined,
     unshared: () => undefined,
   });

@@ -43,7 +43,7 @@ function onlyRow(effects: readonly Effect[]): ReturnType<typeof rows>[number] {
 
 /** Delivers bucket settings from a peer. */
 function heard({ node }: ReturnType<typeof trio>, record: BucketRecord): void {
-  node.membership.members.offerBucket(record);
+  node.membership.members.offerBuckets([record]);
   node.step({ kind: 'wake' }, node.core.kernel.now);
 }
 
@@ -158,7 +158,9 @@ test('MB-51 settings that clash with others’ are refused, and retries end', ()
 
 test('MB-50 a retried commit does not overwrite a later change', () => {
   const { node, ask, step, wait } = trio();
-  node.membership.members.offerBucket({ bucket: 'b', version: 1, by: 'zoe', settings: { ...DEFAULT_SETTINGS, n: 5 } });
+  node.membership.members.offerBuckets([
+    { bucket: 'b', version: 1, by: 'zoe', settings: { ...DEFAULT_SETTINGS, n: 5 } },
+  ]);
   const refused = onlyRow(step({ kind: 'wake' }));
   step({ kind: 'store-failed', token: refused.token, failure: 'read-only', message: 'full' });
   const changed = onlyRow(ask(set({ n: 2 })));

@@ -39,6 +39,17 @@ test('empty folders are left out, and rechecked only after changes', async () =>
   );
 });
 
+test('a listing from before a change decides nothing', async () => {
+  const pages = [{ keys: [{}] }, { keys: [] }] as unknown as KeyPage[];
+  const folders = new FoldersWithNotes({ keys: async () => pages.shift() ?? assert.fail() }, async () => false);
+  const outdated = folders.check(['shed']);
+  await Promise.resolve();
+  folders.forget('shed');
+  await outdated;
+  await folders.check(['shed']);
+  assert.deepEqual(folders.of(['shed']), []);
+});
+
 test('a deleted folder is not listed although devices are offline', async () => {
   const folders = new FoldersWithNotes(
     { keys: async () => ({ keys: [], maybeStale: true }) },

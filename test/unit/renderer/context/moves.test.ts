@@ -60,7 +60,7 @@ function setUp(route: Route = { screen: 'keys', bucket: 'b' }) {
   const storage = { getItem: (item: string) => stored.get(item) ?? null, setItem: stored.set.bind(stored) };
   const loadSubfolders = () => new EmptySubfolders(storage, () => 'team');
   const emptySubfolders = loadSubfolders();
-  const createdFolders = new CreatedFolders(client as never);
+  const createdFolders = new CreatedFolders(client as never, () => undefined);
   const notices: { readonly text: string; readonly undo: (() => void) | undefined }[] = [];
   const done = (): Promise<void> => Promise.resolve();
   const eventsOf = new Map<unknown, ReturnType<typeof jobEvents>>();
