@@ -38,7 +38,9 @@ async function move(device: Device, from: KeyName, to: KeyName): Promise<void> {
 
 test('a comment reaches the team, and its deletion can be undone', async (t) => {
   const { team, ada, ben } = await teamWithPlan(t);
-  const added = await ada.call('addComment', { ...PLAN, text: '<b>When?</b>', mentions: ['Ben'], quote: 'plan' });
+  const quote = { quote: 'plan', quotePrefix: 'The ', quoteSuffix: '' };
+  const added = await ada.call('addComment', { ...PLAN, text: '<b>When?</b>', mentions: ['Ben'], ...quote });
+  assert.deepEqual(added, { ...added, ...quote });
   const { record, id } = added;
   assert.equal(added.by, 'ada');
   await team.until(() => assert.ok(ben.events.some(({ type }) => type === 'comments')));
@@ -59,6 +61,8 @@ test('refusals name the limit, and a reader only reads', async (t) => {
   const add = (params: object) => ada.call('addComment', { ...PLAN, text, ...params });
   await assert.rejects(add({ text: `${text}!` }), { code: 'VALUE_TOO_LARGE', message: /10000.*10001/ });
   await assert.rejects(add({ quote: 'q'.repeat(QUOTE_CHARS_MAX + 1) }), { code: 'VALUE_TOO_LARGE' });
+  await assert.rejects(add({ quote: 'q', quoteSuffix: text }), { code: 'BAD_REQUEST', message: /quoteSuffix.*256/ });
+  await assert.rejects(add({ quotePrefix: 'p' }), { code: 'BAD_REQUEST', message: /^quote: / });
   await assert.rejects(add({ text: ' \n' }), { code: 'BAD_REQUEST' });
   await assert.rejects(add(GOAL), { code: 'NOT_FOUND' });
   const { id } = await add({});

@@ -34,7 +34,18 @@ export interface CommentName {
   readonly id: string;
 }
 
-export interface CommentContent {
+/**
+ * The visible text around a quote, as in W3C's text quote selector. It tells the passage from others with the same
+ * words. Give a side only if no other occurrence has it.
+ */
+export interface QuoteContext {
+  /** The text just before `quote`. */
+  readonly quotePrefix?: string;
+  /** The text just after `quote`. */
+  readonly quoteSuffix?: string;
+}
+
+export interface CommentContent extends QuoteContext {
   /** Plain text. */
   readonly text: string;
   /** The author: a person, or the name of a device that has no user. */
@@ -77,7 +88,7 @@ export interface ThreadStatus extends CommentName {
   readonly resolved?: Resolver;
 }
 
-export interface NewComment extends KeyName {
+export interface NewComment extends KeyName, QuoteContext {
   readonly text: string;
   readonly mentions?: readonly string[];
   readonly quote?: string;

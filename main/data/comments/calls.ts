@@ -12,7 +12,12 @@ import {
   displayNameSchema,
   writeId,
 } from '../../base/formats/schemas.ts';
-import { COMMENT_CHARS_MAX, MENTIONS_MAX, QUOTE_CHARS_MAX } from '../../shared/comment-limits.ts';
+import {
+  COMMENT_CHARS_MAX,
+  MENTIONS_MAX,
+  QUOTE_CHARS_MAX,
+  QUOTE_CONTEXT_CHARS_MAX,
+} from '../../shared/comment-limits.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { parseRecordId } from '../../shared/record-id.ts';
 import type { People } from '../people/people.ts';
@@ -38,7 +43,14 @@ const limited = (max: number, message: 'commentTooLong' | 'quoteTooLong') =>
   });
 const text = v.pipe(limited(COMMENT_CHARS_MAX, 'commentTooLong'), v.regex(/\S/, 'must not be empty'));
 const texts = optional(list(text, VERSIONS_MAX));
-const quote = optional(limited(QUOTE_CHARS_MAX, 'quoteTooLong'));
+const quoteSide = optional(
+  v.pipe(v.string(), v.maxLength(QUOTE_CONTEXT_CHARS_MAX, `must have at most ${QUOTE_CONTEXT_CHARS_MAX} characters`)),
+);
+const quote = {
+  quote: optional(limited(QUOTE_CHARS_MAX, 'quoteTooLong')),
+  quotePrefix: quoteSide,
+  quoteSuffix: quoteSide,
+};
 const by = displayNameSchema();
 const mentions = optional(
   v.pipe(
@@ -69,7 +81,7 @@ export const COMMENT_CALLS = defineCalls<CommentsHost>()({
       ...keyName,
       text,
       mentions,
-      quote,
+      ...quote,
       replyTo: optional(hexId(32)),
       writeId: optional(writeId),
       origin: optional(v.string()),
@@ -82,7 +94,11 @@ export const COMMENT_CALLS = defineCalls<CommentsHost>()({
       errors: ['NOT_FOUND', 'VALUE_TOO_LARGE'],
     },
     phone: true,
-    handle: (host, params, phone) => addComment(engineOf(host), params, authorOf(host, phone)),
+    handle(host, params, phone) {
+      if (params.quote === undefined && (params.quotePrefix ?? params.quoteSuffix) !== undefined)
+        throw new ApiError('BAD_REQUEST', 'quote: is required with quotePrefix or quoteSuffix');
+      return addComment(engineOf(host), params, authorOf(host, phone));
+    },
   },
   editComment: {
     needs: 'editor',
@@ -106,7 +122,7 @@ export const COMMENT_CALLS = defineCalls<CommentsHost>()({
       by,
       at,
       mentions: list(by, MENTIONS_MAX * VERSIONS_MAX),
-      quote,
+      ...quote,
       edited: optional(v.strictObject({ by, at })),
       otherTexts: texts,
       replyTo: optional(hexId(32)),

@@ -1,7 +1,7 @@
 /**
  * The stored form of comments, in the bucket `.ringleaf-comments`. main/data/comments/README.md explains the design.
  *
- *     RECORD-ID/COMMENT-ID    {version: 1, text, by, at, mentions, quote?, edited?, otherTexts?}
+ *     RECORD-ID/COMMENT-ID    {version: 1, text, by, at, mentions, quote?, quotePrefix?, quoteSuffix?, edited?, otherTexts?}
  */
 import * as v from 'valibot';
 import type { CommentContent, CommentName } from '../../contract/collaboration/comments.ts';
@@ -23,6 +23,8 @@ const content = v.object({
   at: commentTime,
   mentions: v.array(v.string()),
   quote: v.exactOptional(v.string()),
+  quotePrefix: v.exactOptional(v.string()),
+  quoteSuffix: v.exactOptional(v.string()),
   edited: v.exactOptional(v.object({ by: v.string(), at: commentTime })),
   otherTexts: v.exactOptional(v.array(v.string())),
 });
@@ -58,7 +60,13 @@ function joinComments(versions: readonly CommentContent[]): CommentContent | und
   const sorted = versions.toSorted((a, b) => (rank(a) < rank(b) ? 1 : -1));
   const [latest] = sorted;
   const mentions = [...new Set(sorted.flatMap((one) => one.mentions))];
-  return latest && withOtherTexts({ ...latest, mentions }, sorted.flatMap(commentTextsOf));
+  // An edit by 0.10 drops the context of the quote, so another version may be the only one that has it.
+  const { quotePrefix, quoteSuffix } = sorted.find((one) => (one.quotePrefix ?? one.quoteSuffix) !== undefined) ?? {};
+  const context = {
+    ...(quotePrefix !== undefined && { quotePrefix }),
+    ...(quoteSuffix !== undefined && { quoteSuffix }),
+  };
+  return latest && withOtherTexts({ ...latest, ...context, mentions }, sorted.flatMap(commentTextsOf));
 }
 
 export function commentTextsOf({ text, otherTexts = [] }: CommentContent): readonly string[] {

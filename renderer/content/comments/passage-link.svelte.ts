@@ -1,9 +1,12 @@
 /** Connects the comments of an open key with its text editor. Either may load first, or not exist. */
+import type { QuoteContext } from '../../../main/contract/index.ts';
 import type { Quote } from './quoted-passages.ts';
 
 export interface PassageEditor {
   /** The quote for the editor's selection; empty if nothing is selected. */
   selectedQuote(): string;
+  /** The text around the selection's quote, or around its beginning if that was cut. */
+  selectedContext(quote: string): QuoteContext;
   /** The id of the thread whose passage contains the cursor. */
   threadAtCursor(): string | undefined;
   /** Scrolls to a thread's passage. */

@@ -3,6 +3,7 @@ import { ensureSyntaxTree, language, syntaxTree } from '@codemirror/language';
 import { StateEffect, StateField, type EditorState, type Extension } from '@codemirror/state';
 import { Decoration, EditorView, keymap, ViewPlugin, type ViewUpdate } from '@codemirror/view';
 import { untrack } from 'svelte';
+import type { QuoteContext } from '../../../main/contract/index.ts';
 import { PARSING_MS_MAX } from '../notes/editor-syntax.ts';
 import { CELL_SCOPE } from '../notes/table-cell.ts';
 import { focusSelection, tablesOf } from '../notes/table-focus.ts';
@@ -69,10 +70,12 @@ export class PassageMarks implements PassageEditor {
 
   selectedQuote(): string {
     const state = this.#view?.state;
-    if (state === undefined || state.selection.main.empty) return '';
-    const { main } = state.selection;
-    const tree = ensureSyntaxTree(state, main.to, PARSING_MS_MAX) ?? syntaxTree(state);
-    return new ReadableText(state.doc, isMarkdown(state) ? tree : undefined).quote(main);
+    return state === undefined || state.selection.main.empty ? '' : readableOf(state).quote(state.selection.main);
+  }
+
+  selectedContext(quote: string): QuoteContext {
+    const state = this.#view?.state;
+    return state === undefined ? {} : readableOf(state).contextAt(quote, state.selection.main);
   }
 
   threadAtCursor(): string | undefined {
@@ -170,6 +173,11 @@ export class PassageMarks implements PassageEditor {
     view.dispatch({ effects: setPassages.of(passages) });
     this.#link.found = { marked: passages.map(({ id }) => id), ambiguous };
   }
+}
+
+function readableOf(state: EditorState): ReadableText {
+  if (!isMarkdown(state)) return new ReadableText(state.doc);
+  return new ReadableText(state.doc, ensureSyntaxTree(state, state.doc.length, PARSING_MS_MAX) ?? syntaxTree(state));
 }
 
 function isMarkdown(state: EditorState): boolean {

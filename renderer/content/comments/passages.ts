@@ -5,11 +5,14 @@
  */
 import type { Text } from '@codemirror/state';
 import type { SyntaxNodeRef, Tree } from '@lezer/common';
+import type { QuoteContext } from '../../../main/contract/index.ts';
 import { QUOTE_CHARS_MAX } from '../../../main/shared/comment-limits.ts';
 import { decodeEntitiesAndEscapes } from '../../../main/shared/links/entities.ts';
 import { linkOfSyntaxNode } from '../../../main/shared/links/link-at.ts';
 import { KEY_MARKS, TITLE_SLASH } from '../../../main/shared/meaning/rows.ts';
+import { overlaps } from '../../../main/shared/span.ts';
 import { isLineBreak } from '../notes/pieces.ts';
+import { contextOf, fitting } from './quote-context.ts';
 
 export interface Passage {
   readonly from: number;
@@ -81,17 +84,40 @@ export class ReadableText {
       .trim();
   }
 
+  /** Returns the occurrences that fit the context best, in order. Without a context, all do. */
+  find(quote: string, context: QuoteContext = {}): readonly Passage[] {
+    const { text, found, toSource } = this.#search(quote);
+    return fitting(text, found, context).map(toSource);
+  }
+
+  /** The context of the occurrence at a selection. It is empty if it cannot tell that one apart. */
+  contextAt(quote: string, selection: Passage): QuoteContext {
+    const { text, found, toSource } = this.#search(quote);
+    const touched = found.filter((one) => overlaps(toSource(one), selection));
+    // A quote such as `a a` can overlap itself.
+    const own = touched.findLast((one) => toSource(one).from <= selection.from) ?? touched[0];
+    return own === undefined
+      ? {}
+      : contextOf(
+          text,
+          own,
+          found.filter((one) => one !== own),
+        );
+  }
+
   /**
-   * Returns the first two occurrences. A quote that is not in the readable text may contain markup. Plain words are
-   * not searched in the source, where they would match an address or a list's number.
+   * A quote that is not in the readable text may contain markup. Plain words are not searched in the source, where they
+   * would match an address or a list's number.
    */
-  find(quote: string): readonly Passage[] {
+  #search(quote: string): { text: string; found: readonly Passage[]; toSource: (one: Passage) => Passage } {
     const found = occurrences(this.#text, quote);
-    if (found.length === 0)
-      return this.#text.length === this.#source.length || ONLY_WORDS.test(quote)
-        ? []
-        : occurrences(this.#source, quote);
-    return found.map(({ from, to }) => ({ from: this.#sourceOf(from).from, to: this.#sourceOf(to - 1).to }));
+    if (found.length === 0 && this.#text.length !== this.#source.length && !ONLY_WORDS.test(quote))
+      return { text: this.#source, found: occurrences(this.#source, quote), toSource: (one) => one };
+    return {
+      text: this.#text,
+      found,
+      toSource: ({ from, to }) => ({ from: this.#sourceOf(from).from, to: this.#sourceOf(to - 1).to }),
+    };
   }
 
   /** A selection that would not be found in its place grows to the surrounding whitespace. */
@@ -161,7 +187,7 @@ function occurrences(text: string, quote: string): readonly Passage[] {
   // A long selection is cut anywhere, or one unit earlier to keep a surrogate pair whole.
   const isCut = quote.length >= QUOTE_CHARS_MAX - 1;
   const found: Passage[] = [];
-  for (let match = pattern.exec(text); match !== null && found.length < 2; match = pattern.exec(text)) {
+  for (let match = pattern.exec(text); match !== null; match = pattern.exec(text)) {
     const [from, to] = [match.index, pattern.lastIndex];
     if (!isInWord(text, from) && (isCut || !isInWord(text, to))) found.push({ from, to });
     pattern.lastIndex = from + 1;

@@ -1,18 +1,21 @@
 /** The editor state of quoted passages. An edit only maps their ranges; `locateQuotes` searches the text. */
 import { StateEffect, StateField, type ChangeDesc, type EditorState } from '@codemirror/state';
+import type { QuoteContext } from '../../../main/contract/index.ts';
 import type { Passage, ReadableText } from './passages.ts';
 
-export interface Quote {
+export interface Quote extends QuoteContext {
   /** The id of the thread. */
   readonly id: string;
   readonly text: string;
+  /** The note has not changed since it was quoted, so a quote that occurs once needs no context. */
+  readonly isCurrent?: boolean;
 }
 
 export interface QuotedPassage extends Quote, Passage {}
 
 export interface Located {
   readonly passages: readonly QuotedPassage[];
-  /** The ids of the quotes that occur more than once. */
+  /** The ids of the quotes that fit several passages. */
   readonly ambiguous: readonly string[];
 }
 
@@ -33,17 +36,28 @@ function mapped(passage: QuotedPassage, changes: ChangeDesc): readonly QuotedPas
   return isReplaced || from >= to ? [] : [{ ...passage, from, to }];
 }
 
-/** A passage that was edited in this editor no longer matches its quote, and keeps its range. */
+/** A passage that this editor has followed through edits keeps its range, even if the quote now fits another one. */
 export function locateQuotes(state: EditorState, readable: ReadableText, quotes: readonly Quote[]): Located {
-  const followed = new Map(state.field(quotedPassages).map((passage) => [passage.text, passage]));
+  const followed = new Map(state.field(quotedPassages).map((passage) => [identityOf(passage), passage]));
   const passages: QuotedPassage[] = [];
   const ambiguous: string[] = [];
   for (const quote of quotes) {
-    const [passage = followed.get(quote.text), second] = readable.find(quote.text);
-    if (second !== undefined) ambiguous.push(quote.id);
-    else if (passage !== undefined) passages.push({ ...passage, ...quote });
+    const found = readable.find(quote.text, quote);
+    const own = followed.get(identityOf(quote));
+    const isCertain =
+      found.length === 1 && (quote.isCurrent === true || (quote.quotePrefix ?? quote.quoteSuffix) !== undefined);
+    const passage = own
+      ? (found.find(({ from, to }) => from <= own.from && own.to <= to) ?? own)
+      : isCertain && found[0];
+    if (passage) passages.push({ ...passage, ...quote });
+    else if (found.length > 1) ambiguous.push(quote.id);
   }
   return { passages, ambiguous };
+}
+
+/** The unsent comment keeps its id when the user quotes another passage. */
+function identityOf({ id, text, quotePrefix, quoteSuffix }: Quote): string {
+  return JSON.stringify([id, text, quotePrefix, quoteSuffix]);
 }
 
 /** The shortest passage that overlaps or touches a range. */

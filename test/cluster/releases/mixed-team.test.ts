@@ -65,7 +65,11 @@ async function batchAndList(writer: RunningMember, reader: RunningMember, bucket
 async function commentAndMove(writer: RunningMember, mover: RunningMember, key: string): Promise<void> {
   const body = randomBytes(2_500_000);
   await writeToAll(writer, `${NOTES}/${key}`, { body });
-  const { id } = await send(writer, 'POST', `${NOTES}/${key}/comments`, { text: 'Final?' });
+  const question = { text: 'Final?', quote: 'draft' };
+  const path = `${NOTES}/${key}/comments`;
+  // Release 0.10 refuses a request with the quote's context, but must read a comment that has it.
+  const added = await writer.ask('POST', path, { body: JSON.stringify({ ...question, quotePrefix: 'First ' }) });
+  const { id } = added.status === 400 ? await send(writer, 'POST', path, question) : added.json();
   const moved = `moved-${key}`;
   await send(mover, 'POST', '/v1/move', { from: { bucket: 'notes', key }, to: { bucket: 'notes', key: moved } });
   await soon(() => send(mover, 'POST', `${NOTES}/${moved}/comments`, { text: 'Yes', replyTo: id, writeId: 'reply' }));

@@ -18,6 +18,7 @@ const stage = setStage(2, async () => {
   await write('Stock', 'Bell', 'application/json', '{"stock":3,"shelf":"A3"}');
   await write('Notes', 'Monday', 'text/markdown', 'Order by Friday\n\n[[/Stock/Bell]]\n');
   await write('Notes', 'Recipe', 'text/markdown', 'Heat to **55 °C** as [planned](http://a.example)\n\nStir.\n');
+  await write('Notes', 'Dates', 'text/markdown', 'Pay on Friday\n\nDeliver on Friday');
   await write('Notes', 'Plan.bin', 'application/octet-stream', Uint8Array.of(0, 255, 1));
 });
 
@@ -178,6 +179,42 @@ test('a passage is marked until its thread is resolved, and an unsent reply reop
   assert.equal((await ben.getByTestId('toggle-comments').textContent())?.trim(), 'Comments');
   await focused(anna, 'add-comment').press('Control+z');
   await ben.getByText('Comments · 2').waitFor();
+  for (const opened of windows) await close(opened);
+});
+
+test('a comment marks its own Friday, and no other once that has changed', TIMEOUT, async () => {
+  const windows = [
+    await stage.open('#/keys/Notes/Dates'),
+    await stage.open('#/keys/Notes/Dates', stage.member(1)),
+  ] as const;
+  const [{ page: anna }, { page: ben }] = windows;
+  const marksIn = (page: Page, ...lines: string[]) =>
+    soon(async () => assert.deepEqual(await page.locator('.cm-line:has(.cm-quoted)').allTextContents(), lines));
+  const selectFriday = async (): Promise<void> => {
+    await anna.getByTestId('editor-text').press('Control+End');
+    for (const _ of 'Friday') await anna.keyboard.press('Shift+ArrowLeft');
+  };
+  await anna.getByTestId('editor-text').getByText('Deliver on Friday').waitFor();
+  await anna.getByTestId('add-comment').waitFor();
+  await selectFriday();
+  await anna.keyboard.press('Control+Shift+M');
+  await focused(anna, 'comment-input').fill('Too late?');
+  await anna.keyboard.press('Control+Enter');
+  await shows(anna, 'Too late?');
+  await marksIn(ben, 'Deliver on Friday');
+  await screenshot(ben, 'comments-own-passage');
+
+  await selectFriday();
+  await anna.keyboard.insertText('noon');
+  await soon(async () => assert.match((await stage.member(1).ask('GET', pathOf('Notes', 'Dates'))).text, /noon$/));
+  // All quotes are searched together, so this one's mark shows that the search has run.
+  await send('POST', `${pathOf('Notes', 'Dates')}/comments`, {
+    text: 'Yes',
+    quote: 'noon',
+    quotePrefix: 'Deliver on ',
+  });
+  await ben.reload();
+  await marksIn(ben, 'Deliver on noon');
   for (const opened of windows) await close(opened);
 });
 

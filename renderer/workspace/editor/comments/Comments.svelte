@@ -11,11 +11,12 @@
   import { t } from '../messages.ts';
 
   let { entry, isDocked = false }: { entry: Entry; isDocked?: boolean } = $props();
+  const changedAt = $derived(entry.dirty ? undefined : entry.current?.writtenAt);
 </script>
 
 {#if !entry.isNew}
   {#await threadView() then { default: ThreadView }}
-    <ThreadView {entry} {isDocked} leadsToMerge={entry.inConflict} />
+    <ThreadView {entry} {isDocked} leadsToMerge={entry.inConflict} {changedAt} />
   {:catch}
     <ErrorText small error={t('commentsNotLoaded')} />
   {/await}

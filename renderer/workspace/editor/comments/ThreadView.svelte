@@ -17,6 +17,7 @@
   import { shortcutKey } from '../../../ui/keyboard/shortcut-key.ts';
   import Composer from './Composer.svelte';
   import DiscussionItem from './DiscussionItem.svelte';
+  import { quoteOf } from './discussions.ts';
   import { Thread } from './thread.svelte.ts';
 
   interface Props {
@@ -24,10 +25,12 @@
     isDocked: boolean;
     /** A link to a comment opens the merge view, which shows the thread beside the versions. */
     leadsToMerge?: boolean;
+    /** The time of the text's last change. Absent if it has unsaved edits. */
+    changedAt?: string | undefined;
     /** Takes the focus if the page hides a thread that has become empty. */
     onHidden?: (() => void) | undefined;
   }
-  let { entry, isDocked, leadsToMerge = false, onHidden }: Props = $props();
+  let { entry, isDocked, leadsToMerge = false, changedAt, onHidden }: Props = $props();
 
   /** Stands for the unsent comment among the ids of the threads. */
   const FRESH_ID = 'fresh';
@@ -62,11 +65,11 @@
   let isSelectedInText = false;
 
   $effect(() => {
-    const quotes = thread.discussions.map(({ id, first, resolved }) => ({
-      id,
-      text: resolved ? '' : (first?.quote ?? ''),
-    }));
-    link.quotes = [...quotes, { id: FRESH_ID, text: fresh?.quote ?? '' }].filter(({ text }) => text !== '');
+    const quotes = thread.discussions.flatMap(({ id, first, resolved }) =>
+      first === undefined || resolved !== undefined ? [] : quoteOf(id, first, changedAt),
+    );
+    const unsent = { id: FRESH_ID, text: fresh?.quote ?? '', ...fresh?.context };
+    link.quotes = [...quotes, unsent].filter(({ text }) => text !== '');
   });
 
   $effect(() => {
@@ -154,7 +157,8 @@
     if (selected.length > QUOTE_CHARS_MAX) notify('info', t('quoteCut', { max: QUOTE_CHARS_MAX }));
     // The cut may fall inside a surrogate pair.
     const quote = selected.slice(0, QUOTE_CHARS_MAX).replace(/\p{Cs}$/u, '');
-    if (quote !== '' || fresh === undefined) thread.write({ quote });
+    const context = isSelectedInText ? link.editor?.selectedContext(quote) : undefined;
+    if (quote !== '' || fresh === undefined) thread.write({ quote, context });
     selected = '';
     isUnfolded = true;
     await tick();

@@ -2,7 +2,7 @@
  * The unsent comment, unsent replies and unsaved edit of one record. They outlast the page and the window, and are
  * stored under the record's origin, because its key can change and be reused.
  */
-import type { ThreadComment } from '../../../../main/contract/index.ts';
+import type { QuoteContext, ThreadComment } from '../../../../main/contract/index.ts';
 import { DraftSlot } from '../drafts/draft-slot.svelte.ts';
 import { hasStrings, readStoredItems, type DraftFormat, type DraftStorage } from '../drafts/drafts.ts';
 import type { WindowPresence } from '../../../client/window-presence.ts';
@@ -12,9 +12,16 @@ interface ReplyDraft {
   readonly writeId: string;
 }
 
+export interface FreshDraft {
+  readonly text: string;
+  readonly quote: string;
+  readonly context?: QuoteContext | undefined;
+  readonly writeId: string;
+}
+
 interface Drafts {
   /** `writeId` changes with the content, so only a retry of the same comment is deduplicated. */
-  readonly fresh?: { readonly text: string; readonly quote: string; readonly writeId: string } | undefined;
+  readonly fresh?: FreshDraft | undefined;
   /** `base` is the comment as it was when editing began. */
   readonly edit?: { readonly text: string; readonly base: ThreadComment } | undefined;
   /** By the id of the thread. */
@@ -27,9 +34,9 @@ interface Options {
   readonly team: string;
 }
 
-/** Version 1 has no `version` and no `replies`. */
+/** Version 1 has no `version` and no `replies`, and version 2 no `context`. */
 const FORMAT: DraftFormat<Drafts> = {
-  encode: (drafts) => [JSON.stringify({ version: 2, ...drafts })],
+  encode: (drafts) => [JSON.stringify({ version: 3, ...drafts })],
   decode(json) {
     const { fresh, edit, replies } = (json ?? {}) as Drafts;
     const hasEdit =
@@ -99,9 +106,7 @@ export class CommentDrafts {
     const joined = Object.keys(replies).length === 0 ? stored : { ...stored, replies };
     const { fresh } = stored;
     if (fresh === undefined || !typed?.text) return this.change(joined);
-    this.change({
-      ...joined,
-      fresh: { ...typed, text: `${fresh.text}\n${typed.text}`, quote: typed.quote || fresh.quote },
-    });
+    const quoting = typed.quote === '' ? fresh : typed;
+    this.change({ ...joined, fresh: { ...quoting, text: `${fresh.text}\n${typed.text}`, writeId: typed.writeId } });
   }
 }

@@ -1,6 +1,7 @@
 /** Groups a record's comments into threads. */
 import type { Resolver, ThreadComment } from '../../../../main/contract/index.ts';
 import { groupBy } from '../../../../main/shared/group-by.ts';
+import type { Quote } from '../../../content/comments/quoted-passages.ts';
 
 export interface Discussion {
   /** The id of the first comment. */
@@ -48,4 +49,12 @@ export function discussionsOf(
         hasDraft: repliedTo.includes(id) || thread.some((comment) => comment.id === edited?.id),
       };
     });
+}
+
+/** @param changedAt The time of the note's last change, if it is known. */
+export function quoteOf(id: string, first: ThreadComment, changedAt: string | undefined): Quote {
+  const { quote: text = '', quotePrefix, quoteSuffix, at } = first;
+  if ((quotePrefix ?? quoteSuffix) === undefined)
+    return { id, text, isCurrent: changedAt !== undefined && changedAt <= at };
+  return { id, text, quotePrefix: quotePrefix ?? '', quoteSuffix: quoteSuffix ?? '' };
 }

@@ -9,7 +9,7 @@ import { unreadIds } from '../../../content/comments/unread.ts';
 import type { App } from '../../../context/app.svelte.ts';
 import { notify } from '../../../ui/feedback/notices.ts';
 import { discussionsOf, type Discussion } from './discussions.ts';
-import { CommentDrafts } from './comment-drafts.svelte.ts';
+import { CommentDrafts, type FreshDraft } from './comment-drafts.svelte.ts';
 import { windowStorage } from '../../../client/window-storage.ts';
 
 export class Thread {
@@ -62,14 +62,14 @@ export class Thread {
   }
 
   /** Begins or changes the new comment. */
-  write(part: { readonly text?: string; readonly quote?: string }): void {
+  write(part: Partial<Omit<FreshDraft, 'writeId'>>): void {
     this.drafts.change({ fresh: { text: '', quote: '', ...this.drafts.value.fresh, ...part, writeId: newWriteId() } });
   }
 
   async send(mentions: readonly string[]): Promise<void> {
     if (this.drafts.value.fresh === undefined) return;
-    const { text, quote, writeId } = this.drafts.value.fresh;
-    await this.#add({ text, mentions, writeId, ...(quote !== '' && { quote }) });
+    const { text, quote, context, writeId } = this.drafts.value.fresh;
+    await this.#add({ text, mentions, writeId, ...(quote !== '' && { quote, ...context }) });
     this.drafts.change({ fresh: undefined });
   }
 

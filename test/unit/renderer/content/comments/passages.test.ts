@@ -19,7 +19,7 @@ const marks = (state: EditorState): readonly string[] =>
   state.field(quotedPassages).map(({ from, to }) => state.sliceDoc(from, to));
 
 function located(state: EditorState, ...texts: readonly string[]): EditorState {
-  const quotes = texts.map((text) => ({ id: text, text }));
+  const quotes = texts.map((text) => ({ id: text, text, isCurrent: true }));
   return state.update({ effects: setPassages.of(locateQuotes(state, readable(state), quotes).passages) }).state;
 }
 
@@ -92,7 +92,42 @@ test('a mark follows edits, leaves with its passage, and returns with it', () =>
   const replaced = located(edit(start, { from: 6, to: 15, insert: 'today' }), quote);
   assert.deepEqual(marks(replaced), []);
   assert.deepEqual(marks(located(edit(replaced, { from: 0, insert: 'Pay by Friday. ' }), quote)), [quote]);
-  assert.deepEqual(marks(located(edit(start, { from: 0, insert: 'Pay by Friday. ' }), quote)), []);
+  const repeated = located(edit(start, { from: 0, insert: 'Pay by Friday. ' }), quote);
+  assert.deepEqual(
+    repeated.field(quotedPassages).map(({ from }) => from),
+    [21],
+  );
+});
+
+/** Quotes the selection, and returns the later text with the marked passage between bars. */
+function markedIn(selected: string, later: string): string {
+  const state = noteState(selected);
+  const text = readable(state).quote(state.selection.main);
+  const quote = { id: 'x', text, ...readable(state).contextAt(text, state.selection.main) };
+  const [passage] = locateQuotes(note(later), readable(note(later)), [quote]).passages;
+  if (passage === undefined) return later;
+  return [later.slice(0, passage.from), later.slice(passage.from, passage.to), later.slice(passage.to)].join('|');
+}
+
+test('a quote with its context marks its own passage or none', () => {
+  const same = 'The van from the depot in Leeds comes on';
+  for (const [selected, expected] of [
+    ['Deliver on |Friday|. Pay on Friday.', 'Deliver on |Friday|. Pay on Friday.'],
+    ['Deliver on Friday. Pay on |Fri|day.', 'Deliver on Friday. Pay **on** |Friday|.'],
+    ['Deliver on |Friday|. Pay on Friday.', 'Deliver on Monday. Pay on Friday.'],
+    ['Pay on |Friday|.', 'Pay on Monday. Deliver on Friday.'],
+    ['|Friday|: deliver\n\nFriday: pay', 'Friday: pay'],
+    ['Deliver on |Friday| to the back door, please', 'Pay on Friday. Bring it by |Friday| to the back door, please'],
+    [`A. ${same} Friday\n\nB. ${same} |Friday|`, `A. ${same} Friday\n\nB. ${same} |Friday|`],
+    [`A. ${same} Friday\n\nB. ${same} |Friday|`, `A. ${same} Friday\n\nB. ${same} Monday`],
+    ['|Friday|', 'On |Friday|'],
+  ] as const)
+    assert.equal(markedIn(selected, expected.replaceAll('|', '')), expected);
+});
+
+test('a quote without context marks nothing in a note that has changed since', () => {
+  const state = note('Deliver on Monday. Pay on Friday.');
+  assert.deepEqual(locateQuotes(state, readable(state), [{ id: 'x', text: 'Friday' }]).passages, []);
 });
 
 test('the cursor is in the shortest passage around it', () => {

@@ -39,6 +39,21 @@ test('a draft stays with its record, and joins text that was typed before it loa
   assert.equal(items.size, 0);
 });
 
+test('a draft keeps the context of its quote, and one of version 2 opens without it', async () => {
+  const stored = '{"version":2,"fresh":{"text":"Late?","quote":"Friday","writeId":"1"}}';
+  const items = new Map([['ringleaf.comment:["t","b"]closed', stored]]);
+  const first = new CommentDrafts(optionsWith(items));
+  await first.open(['b']);
+  const fresh = { text: 'Late?', quote: 'Friday', writeId: '1' };
+  assert.deepEqual(first.value, { fresh });
+  first.change({ fresh: { ...fresh, context: { quotePrefix: 'Pay on ' } } });
+
+  const second = new CommentDrafts(optionsWith(items));
+  second.change(typed('Why?'));
+  await second.open(['b']);
+  assert.deepEqual([second.value.fresh?.quote, second.value.fresh?.context], ['Friday', { quotePrefix: 'Pay on ' }]);
+});
+
 test('a draft of version 1 opens, and unsent replies are stored beside it', async () => {
   const stored = '{"fresh":{"text":"Brass?","quote":"","writeId":"Brass?"}}';
   const items = new Map([['ringleaf.comment:["t","b"]closed', stored]]);
