@@ -2,7 +2,7 @@
  * Formats the author of a write: "Anna Berg on Front desk laptop", only the device if it has no user name, or a
  * placeholder for an unknown device. The names have already passed through `visible()` (`visible-answers.ts`).
  */
-import type { MemberInfo, Sibling } from '../../main/contract/index.ts';
+import type { MemberInfo, RecordMove, Sibling } from '../../main/contract/index.ts';
 import { t } from './messages.ts';
 
 export interface Writer {
@@ -53,6 +53,12 @@ export function writerName(writer: Writer, others: readonly Writer[] = []): stri
 /** The author of `version`, as `writerName` tells it apart from the authors of its `siblings`. */
 export function authorName(version: Sibling, siblings: readonly Sibling[] = []): string {
   return writerName(writerOfSibling(version), siblings.map(writerOfSibling));
+}
+
+/** Returns `undefined` if the move or its author is unknown. */
+export function moverName(move: RecordMove | undefined): string | undefined {
+  const { by, byName = '', byPerson = null } = move ?? {};
+  return by === undefined ? undefined : writerName(writerOfAction({ by, byName, byPerson }));
 }
 
 /** The two parts of `writerText`, for styling them separately. `who` is never empty. */

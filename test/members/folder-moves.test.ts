@@ -621,3 +621,29 @@ test('a subfolder stays whole if its folder joins another and moves on apart', T
   await save(ben, { 'a/4/late': 'late' });
   await expect({ 'a/4/x': 'x', 'a/4/late': 'late', 'a/3/s/own': 'own' });
 });
+
+test('a folder’s move is credited to its mover, also for a note that follows later', TIMEOUT, async (t) => {
+  const { team, ada, ben, cleo } = await formTeam(t, ['ada', 'ben', 'cleo']);
+  await ada.call('beginBucket', { bucket: 'a' });
+  await save(ada, { 'a/old/one.md': 'one' });
+  await team.pass(5_000);
+  await team.separate([ada], [ben, cleo]);
+  await move(ben, 'a/old/', 'a/new/');
+  await save(ada, { 'a/old/two.md': 'two' });
+  const { memberId } = await ben.call('status', {});
+  await team.pass(5_000);
+  await ben.stop();
+  await team.heal();
+  await team.until(async () => {
+    const { entries } = await cleo.call('activity', {});
+    const movers = entries.flatMap((entry) => ('move' in entry ? [`${entry.key} ${entry.move?.by}`] : []));
+    assert.deepEqual([...new Set(movers)].toSorted(), [`old/one.md ${memberId}`, `old/two.md ${memberId}`]);
+  }, 60_000);
+  for (const key of ['one.md', 'two.md']) {
+    const { moves } = await ada.call('history', { bucket: 'a', key: `new/${key}`, parents: true });
+    assert.deepEqual(
+      moves?.map(({ from, byName }) => [from.key, byName]),
+      [[`old/${key}`, 'ben']],
+    );
+  }
+});

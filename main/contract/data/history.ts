@@ -109,6 +109,8 @@ export interface HistoryResult {
   readonly versions: readonly Sibling[];
   /** With `parents`: the current siblings, each as it was written. */
   readonly current?: readonly Sibling[];
+  /** With `parents`: the renames and moves that brought the record to this key, newest first. */
+  readonly moves?: readonly RecordMove[];
   readonly replies: readonly Reply[];
   /** Present if the list may be incomplete: some replicas did not reply, or the result was truncated. */
   readonly partial?: { readonly silent: readonly string[]; readonly cut: boolean };
@@ -125,6 +127,18 @@ export interface HistoryResult {
     readonly baseIsOld?: true;
     readonly context: string;
   };
+}
+
+export interface RecordMove {
+  readonly from: KeyName;
+  readonly to: KeyName;
+  /** ISO 8601, by the clock of the device that wrote the move. */
+  readonly at: string;
+  /** The member who moved the record or its folder. Absent if unknown, or if Ringleaf chose the key. */
+  readonly by?: string;
+  readonly byName?: string;
+  /** That device's current user name. */
+  readonly byPerson?: string | null;
 }
 
 /** Deleting the key with `context` undoes the undelete. */

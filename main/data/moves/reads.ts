@@ -1,6 +1,6 @@
 /** `get` and `history` as clients see them: both follow moves. */
 import type { HistoryOutcome, ReadOutcome } from '../../../p2p/index.ts';
-import type { HistoryResult, KeyName, Params, ReadResult } from '../../contract/index.ts';
+import type { HistoryResult, KeyName, Params, ReadResult, RecordMove } from '../../contract/index.ts';
 import { markedIfRemoved } from '../../base/engine/access.ts';
 import { withOwners } from '../../base/engine/away.ts';
 import type { Engine } from '../../base/engine/engine.ts';
@@ -8,7 +8,9 @@ import { excusingSignedOff } from '../../base/engine/signed-off.ts';
 import {
   execute,
   readKeyOutcome,
+  toBy,
   toHistoryResult,
+  toIso,
   toReadResult,
   unlessRefused,
   whoIn,
@@ -28,6 +30,8 @@ import { contextOf } from '../../base/formats/versions.ts';
 import { hasQuestions } from './record/marks.ts';
 import { isFollowedIn, type MovePorts, movePortsOf } from './ports.ts';
 import { movedTo, findRivalMoveTarget, loadHistoryTrail } from './lookup/trail.ts';
+import { moverOf } from './lookup/movers.ts';
+import type { Move } from './record/move-log.ts';
 import { listParents } from './lookup/parents.ts';
 import { isDeparture } from './moving/writes.ts';
 
@@ -131,7 +135,13 @@ export async function readHistoryAcrossMoves(
     { ...trail, ...(merge && { merge }), ...(parents === true && listParents(trail)) },
     whoIn(engine),
   );
-  return withOwners(engine, params.bucket, markedIfRemoved(engine, result));
+  const moves = await Promise.all((parents === true ? (trail.moves ?? []) : []).map((move) => showMove(engine, move)));
+  return withOwners(engine, params.bucket, markedIfRemoved(engine, { ...result, ...(moves.length > 0 && { moves }) }));
+}
+
+async function showMove(engine: Engine, move: Move): Promise<RecordMove> {
+  const by = await moverOf(engine, move);
+  return { from: move.from, to: move.to, at: toIso(move.at), ...(by !== undefined && toBy(by, whoIn(engine))) };
 }
 
 /** Aligns the inputs of a merge. Undoing the merge writes them again, which must not revert any movement. */

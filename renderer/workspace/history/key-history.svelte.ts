@@ -94,7 +94,11 @@ export class KeyHistory {
     currentSaves(this.loaded?.current.siblings ?? [], this.loaded?.history.current ?? [], this.saves),
   );
   readonly moves = $derived.by(() =>
-    moveLabels(this.name, [...(this.current === null ? [] : [this.current]), ...this.versions]),
+    moveLabels(
+      this.name,
+      [...(this.current === null ? [] : [this.current]), ...this.versions],
+      this.loaded?.history.moves ?? [],
+    ),
   );
   readonly sittings = $derived(sittingsOf(this.versions, this.moves));
   /** The versions that have a row. A collapsed sitting stands for its newest version. */

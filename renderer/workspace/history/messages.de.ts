@@ -181,6 +181,8 @@ export default {
     trashKeys: '<move/> zum Auswählen, <undelete/> zum Wiederherstellen, <open/> für den Verlauf',
     earlierVersions: 'Frühere Versionen, die neueste zuerst',
     renamedFrom: 'Umbenannt, vorher { $title }',
+    renamedFromBy: 'Von { $name } umbenannt, vorher { $title }',
+    movedFromBy: 'Von { $name } aus { $place } verschoben',
     movedFrom: 'Verschoben aus { $place }',
     mergedByItself: 'Automatisch zusammengeführt',
     deletion: 'Gelöscht',

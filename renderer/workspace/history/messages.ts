@@ -179,6 +179,8 @@ export const t = translator('history', {
   trashKeys: '<move/> to select, <undelete/> to restore, <open/> to view history',
   earlierVersions: 'Earlier versions, newest first',
   renamedFrom: 'Renamed from { $title }',
+  renamedFromBy: 'Renamed from { $title } by { $name }',
+  movedFromBy: 'Moved from { $place } by { $name }',
   movedFrom: 'Moved from { $place }',
   mergedByItself: 'Merged automatically',
   deletion: 'Deleted',

@@ -100,7 +100,7 @@ test('history, Trash and Home know that a folder was renamed', TIMEOUT, async ()
   await page.getByTestId('history-version').nth(2).click();
   assert.deepEqual(
     (await page.getByTestId('history-moved').allInnerTexts()).map((text) => text.trim()),
-    ['Renamed from a', 'Moved from desk/draft'],
+    ['Renamed from a by Ben Ito', 'Moved from desk/draft by Ben Ito'],
   );
   await page.keyboard.press('r');
   await soon(async () => assert.deepEqual(await siblingsOf(stage.member(), 'desk', 'final/c.md'), ['first']));

@@ -6,6 +6,7 @@ import { test } from 'node:test';
 import type { Page } from 'playwright-core';
 import { answered, writeToAll } from '../../cluster/harness/team-steps.ts';
 import { TIMEOUT } from '../../patience.ts';
+import { siblingsOf } from '../harness/apart.ts';
 import { assertAccessible, close, goTo, type OpenWindow } from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
@@ -328,4 +329,78 @@ test('every letter stays when two people extend a new note', TIMEOUT, async () =
   await screenshotThemes(ben, 'two-at-one-note');
   await close(opened);
   await close(other);
+});
+
+// @tier ci
+test('a rival correction is not drawn into a number', TIMEOUT, async () => {
+  await write('heat', 'Heat to 55\n');
+  const windows = await openBoth('heat');
+  const pages = windows.map(({ page }) => page);
+  for (const page of pages) await typeAfter(page, 'Heat to 55', '');
+  for (const page of pages) {
+    await page.locator('.cm-their-cursor').waitFor({ state: 'attached' });
+    await page.getByTestId('editor-text').evaluate((text) => {
+      new MutationObserver(() => {
+        const shown = text.cloneNode(true) as HTMLElement;
+        for (const erased of shown.querySelectorAll('.cm-theirs-gone')) erased.remove();
+        if (/\d{3}/.test(shown.textContent)) document.body.dataset['invented'] = shown.textContent;
+      }).observe(text, { childList: true, characterData: true, subtree: true });
+    });
+    await page.keyboard.press('Shift+ArrowLeft');
+  }
+  // Both keys are pressed in one turn of each page, unless a save has replaced the selected digit by then.
+  await Promise.all(
+    pages.map((page, at) =>
+      page.evaluate(
+        (digit) => getSelection()?.toString() === '5' && document.execCommand('insertText', false, digit),
+        at === 0 ? '8' : '2',
+      ),
+    ),
+  );
+  await soon(async () => {
+    const stored = (await siblingsOf(stage.member(), 'desk', 'heat')).map(String);
+    for (const text of stored) assert.match(text, /^Heat to 5[82]\n$/);
+  });
+  for (const page of pages) assert.equal(await page.locator('body').getAttribute('data-invented'), null);
+  for (const opened of windows) await close(opened);
+});
+
+/** Sends a request as Ben. */
+async function send(method: string, path: string, body: object): Promise<void> {
+  const answer = await stage.member(1).ask(method, path, { body: JSON.stringify(body) });
+  assert.ok(answer.status < 300, answer.text);
+}
+
+// @tier ci
+test('a rename is credited to the mover, not to the author', TIMEOUT, async () => {
+  const headers = { 'content-type': 'text/markdown' };
+  await writeToAll(stage.member(), '/v1/buckets/shed/keys/Draft', { headers, body: 'Oil the saw' });
+  const opened = await stage.open('#/keys/shed/Draft');
+  const { page } = opened;
+  await page.getByTestId('editor-text').getByText('Oil the saw').waitFor();
+  const toast = page.getByText('Ben Ito renamed Draft to Plan.');
+  await Promise.all([
+    toast.waitFor(),
+    send('POST', '/v1/move', { from: { bucket: 'shed', key: 'Draft' }, to: { bucket: 'shed', key: 'Plan' } }),
+  ]);
+  await page.keyboard.press('Control+h');
+  await page.getByTestId('history-now').getByText('Renamed from Draft by Ben Ito').waitFor();
+  await toast.waitFor({ state: 'detached' });
+  await screenshotThemes(page, 'renamed-by');
+  await assertAccessible(page, 'the history of a renamed note');
+  await close(opened);
+});
+
+// @tier ci
+test('a team’s first rename of a folder, and its deletion, show without a reload', TIMEOUT, async () => {
+  await writeToAll(stage.member(), '/v1/buckets/yard/keys/Rake', { body: 'Rake' });
+  const opened = await stage.open('#/keys/yard');
+  const { page } = opened;
+  await page.getByTestId('bucket').getByText('yard', { exact: true }).waitFor();
+  const listed = page.getByTestId('bucket').getByText('Joinery', { exact: true });
+  await send('PUT', '/v1/buckets/yard/title', { title: 'Joinery' });
+  await listed.waitFor();
+  await send('POST', '/v1/deletions', { items: [{ bucket: 'yard', key: '', folder: true }] });
+  await listed.waitFor({ state: 'detached' });
+  await close(opened);
 });

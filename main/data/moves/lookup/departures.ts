@@ -1,17 +1,18 @@
 /** Looks up the move that caused a deletion, for the list of changes. */
 import type { KeyMove, KeyName } from '../../../contract/index.ts';
+import type { Engine } from '../../../base/engine/engine.ts';
 import { openKeys } from '../../../base/engine/keys.ts';
 import { toIso } from '../../../base/engine/outcomes.ts';
-import type { KeyEngine } from '../../../base/engine/steps.ts';
 import { Lineage } from '../record/lineage.ts';
 import { logOf } from '../record/marks.ts';
 import { readLog } from '../record/move-log.ts';
 import { movePortsOf } from '../ports.ts';
 import { isDeparture } from '../moving/writes.ts';
+import { moverOf } from './movers.ts';
 
 /** @returns `undefined` if the deletion is no longer kept, or the move's log entry has not reached this device. */
 export async function moveBehind(
-  engine: KeyEngine,
+  engine: Engine,
   deletion: KeyName & { readonly by: string; readonly writtenAt: string },
 ): Promise<KeyMove | undefined> {
   // Every device looks up every move, so asking all n devices would cost n² reads.
@@ -29,5 +30,6 @@ export async function moveBehind(
   if (move === undefined || !isComplete) return undefined;
   const facts = { to: move.to, at: toIso(move.at) };
   if (move.fork !== undefined) return { ...facts, joins: true };
-  return { ...facts, ...(move.by !== undefined && { by: move.by }) };
+  const by = await moverOf(engine, move);
+  return { ...facts, ...(by !== undefined && { by }) };
 }

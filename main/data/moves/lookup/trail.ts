@@ -40,6 +40,8 @@ export interface Trail extends HistoryOutcome {
   readonly versions: readonly TrailVersion[];
   /** The note came to this key by a move. */
   readonly hasMoved?: boolean;
+  /** The logged moves that brought it here, newest first. */
+  readonly moves?: readonly Move[];
 }
 
 /** The moves from one key, one for each record, and the versions there that they have seen. */
@@ -113,7 +115,16 @@ export async function loadHistoryTrail(
       : hops.flatMap(({ own }) => own);
   const versions = [...here.own, ...earlier];
   const unbroken = Math.min(history.unbroken, versions.length);
-  return { ...history, versions: [...versions, ...here.others], unbroken, silent: [...silent], isWhole, hasMoved };
+  const moves = hops.flatMap((hop) => hop.moves);
+  return {
+    ...history,
+    versions: [...versions, ...here.others],
+    unbroken,
+    silent: [...silent],
+    isWhole,
+    hasMoved,
+    moves,
+  };
 }
 
 /** The arrival of each record that a move has brought to the key. Of a record's rival moves, the highest rank counts. */

@@ -4,11 +4,11 @@
  * The editor never adopts the context of the old key's deletion, because a save with it would create a second note.
  * Until it has followed, it saves with the context from before the move, and the member carries those saves over.
  */
-import type { Api, KeyName, ReadResult, Sibling } from '../../../../main/contract/index.ts';
+import type { KeyName, ReadResult } from '../../../../main/contract/index.ts';
 import { readHistory, readKey } from '../../../../main/shared/reads.ts';
 import { isSameKey } from '../../../../main/shared/same-key.ts';
 import { merged } from '../../../client/reading.ts';
-import { authorName } from '../../../client/writer.ts';
+import { moverName } from '../../../client/writer.ts';
 import type { EntryContext } from '../entry/entry-context.ts';
 import { t } from '../messages.ts';
 
@@ -53,8 +53,8 @@ export class MoveFollower {
     // The new key may still hold the deletion of an earlier move.
     const hasArrived = read !== null && read.siblings.length > 0 && read.movedTo === undefined;
     if (!hasArrived) return { to, by: '', read: null };
-    const arrival = await findArrivalVersion(client, to, read);
-    return { to, by: arrival === undefined ? t('somebody') : authorName(arrival), read };
+    const history = await readHistory(client, to, { parents: true }).catch(() => null);
+    return { to, by: moverName(history?.moves?.[0]) ?? t('somebody'), read };
   }
 
   /** Switches to the new key. Edits that cannot be merged there keep the editor at the old key until they are saved. */
@@ -80,14 +80,4 @@ export class MoveFollower {
     const { text, saving } = this.#context;
     return text.current === null && text.savedText === '' && (text.dirty || saving.mustExist);
   }
-}
-
-/** The copy that the mover wrote. The deletion does not name the mover: carrying a late edit writes it again. */
-async function findArrivalVersion(
-  client: Pick<Api, 'history'>,
-  to: KeyName,
-  read: ReadResult,
-): Promise<Sibling | undefined> {
-  const isArrival = ({ origin, deleted }: Sibling): boolean => origin === 'moved' && !deleted;
-  return read.siblings.find(isArrival) ?? (await readHistory(client, to).catch(() => null))?.versions.find(isArrival);
 }

@@ -13,6 +13,7 @@ async function setUp(context: TestContext) {
   const { api, app, tell } = opened;
   const { get } = app.client;
   Object.assign(app.client, {
+    history: async () => ({ versions: [], moves: [{ from: NAME, to: TO, by: 'cy', byName: 'cy' }] }),
     async get(params: Params<'get'>): Promise<ReadResult> {
       const read = await get(params);
       return read.siblings.includes(DEPARTURE) ? { ...read, movedTo: TO } : read;
@@ -32,7 +33,7 @@ test('unsaved typing is merged with the note at its new key', async (context) =>
   const { entry, router, told, after, move, written } = await setUp(context);
   entry.edit(`${TEXT}four\n`, 'source', true);
   await move(`zero\n\n${TEXT}`);
-  assert.deepEqual([router.route.key, told], ['new', ['bo renamed k to new.']]);
+  assert.deepEqual([router.route.key, told], ['new', ['cy renamed k to new.']]);
   assert.deepEqual([entry.text, entry.remoteVersion], [`zero\n\n${TEXT}four\n`, null]);
   await after(1_000);
   assert.deepEqual(written(), ['new']);
