@@ -64,6 +64,8 @@ export const OPTIONS = {
   notices: { help: "Include assignments, mentions in notes, and your versions that weren't kept" },
   mention: { value: 'NAME', help: 'Notify this person (repeatable)', multiple: true },
   quote: { value: 'TEXT', help: 'Quote the passage you are commenting on' },
+  'quote-prefix': { value: 'TEXT', help: 'The text just before the quote, which identifies its passage' },
+  'quote-suffix': { value: 'TEXT', help: 'The text just after the quote, which identifies its passage' },
   'reply-to': { value: 'COMMENT', help: 'Reply to this comment' },
   take: { value: 'DOT', help: 'Keep this sibling, as listed by "ringleaf get"' },
   view: { value: 'VIEW', help: 'Use a saved view, by name or id' },

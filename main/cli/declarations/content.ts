@@ -152,7 +152,7 @@ and then asks before it shares the files that were added meanwhile.`,
       defineCommand('comment', {
         words: 'BUCKET KEY TEXT',
         does: 'Comment on a record',
-        options: ['mention', 'quote', 'reply-to', 'write-id'],
+        options: ['mention', 'quote', 'quote-prefix', 'quote-suffix', 'reply-to', 'write-id'],
         examples: ["ringleaf comment stock drill.json 'Needs a new battery' --mention Ada"],
         load: async () => (await import('../records/comment-commands.ts')).comment,
       }),

@@ -22,6 +22,8 @@ export async function comment(call: Invocation): Promise<ExitCode> {
     text: call.word(2, 'TEXT'),
     mentions: call.all('mention'),
     quote: call.option('quote'),
+    quotePrefix: call.option('quote-prefix'),
+    quoteSuffix: call.option('quote-suffix'),
     replyTo: question === undefined ? undefined : parseCommentName(question).id,
     writeId: call.option('write-id'),
   });

@@ -42,9 +42,11 @@ test('comment prints the name that edit-comment takes, and an edit keeps the men
   await withMember(member, async (dir) => {
     const { out } = await run(dir, 'comment', 'notes', 'a/b', 'When?', '--mention', 'Ben', '--write-id', 'w');
     await run(dir, 'edit-comment', out.trim(), 'Where?');
+    await run(dir, 'comment', 'notes', 'c', 'Why?', '--quote', 'b', '--quote-prefix', 'a', '--quote-suffix', 'c');
   });
   assert.deepEqual(requests, [
     'POST /v1/buckets/notes/keys/a%2Fb/comments {"text":"When?","mentions":["Ben"],"writeId":"w"}',
     'PUT /v1/comments/R/1 {"text":"Where?"}',
+    'POST /v1/buckets/notes/keys/c/comments {"text":"Why?","mentions":[],"quote":"b","quotePrefix":"a","quoteSuffix":"c"}',
   ]);
 });
