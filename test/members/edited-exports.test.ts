@@ -64,7 +64,7 @@ function edited(csv: string, title: string, heading: string, value: string): str
 const withoutBase = (csv: string): string => csv.replaceAll(/,(?:base1:.*|Original values.*)/g, '');
 const day = (number: number): string => `2027-02-${number}`;
 const codesOf = ({ warnings }: SheetReport) => warnings.map(({ code }) => code);
-const cellsOf = ({ conflicts = [] }: SheetReport) =>
+const cellsOf = ({ conflicts = [] }: { conflicts?: SheetReport['conflicts'] }) =>
   conflicts.map(({ title, column, before, after }) => `${title} ${column} ${before} ${after}`);
 
 /** Each record as `key stock price`. */
@@ -125,17 +125,18 @@ test('another device knows the edits a year later, in a sorted and respelled fil
 });
 
 // @tier ci, portable
-test('a cell that changed on both sides is a question until it is answered', TIMEOUT, async (t) => {
+test('a cell that changed on both sides fails its row until it is decided', TIMEOUT, async (t) => {
   const { ada, csv, asProgram } = await setUp(t);
   await setField(ada, 'Nut', 'price', 3);
   const file = edited(edited(edited(csv, 'Nut', 'Price', '2'), 'Bolt', 'Stock', '90'), 'Bolt', 'Price', '4');
   const asked = await asProgram(file);
   assert.deepEqual(cellsOf(asked), ['Bolt Stock 70 90', 'Nut Price 3 2']);
-  assert.deepEqual(codesOf(asked), ['CELL_CONFLICT', 'CELL_CONFLICT', 'EDIT_KEPT']);
-  assert.deepEqual(await stock(ada), ['Bolt 70 4', 'Nut 49 3']);
+  assert.partialDeepStrictEqual(asked.failures, [{ code: 'KEY_EXISTS' }, { code: 'KEY_EXISTS' }]);
+  assert.match(asked.failures[0]!.message, /"90".*"70".*--on-conflict/);
+  assert.deepEqual(await stock(ada), ['Bolt 70 1', 'Nut 49 3']);
   await importCsv(ada, file, { onConflict: 'keep', exceptCells: [{ row: 3, column: 'Price' }] });
   assert.deepEqual(await stock(ada), ['Bolt 70 4', 'Nut 49 2']);
-  assert.deepEqual(cellsOf(await importCsv(ada, file)), []);
+  assert.deepEqual(cellsOf(await importCsv(ada, file, { onConflict: 'keep' })), ['Bolt Stock 70 90']);
 });
 
 // @tier ci, portable
@@ -160,30 +161,91 @@ test('an edited end is a conflict if the start has since moved past it', TIMEOUT
     .replaceAll(`,${day(13)}`, '')
     .replaceAll(/^.*\b(?:Bolt|Nut),.*\r\n/gm, '');
   for (const csv of [file, withoutStart])
-    assert.deepEqual(cellsOf(await importCsv(ada, csv, { dryRun: true })), conflicts);
+    assert.deepEqual(cellsOf(await importCsv(ada, csv, { dryRun: true, onConflict: 'keep' })), conflicts);
   const bothEdited = edited(file, 'Hall', 'start', day(14));
-  assert.equal((await importCsv(ada, bothEdited, { dryRun: true })).conflicted, 2);
+  assert.equal((await importCsv(ada, bothEdited, { dryRun: true, onConflict: 'keep' })).conflicted, 2);
 
   const report = await asProgram(file);
-  assert.deepEqual([report.failed, codesOf(report).includes('CELL_CONFLICT')], [0, true]);
+  assert.deepEqual([report.failed, cellsOf(report)], [1, conflicts]);
   assert.deepEqual(await periods(), ['20-25', '20-22', '20-10']);
   await importCsv(ada, file, { onConflict: 'overwrite' });
   assert.deepEqual(await periods(), ['20-15', '20-22', '20-10']);
 });
 
 // @tier ci, portable
-test('a file can be edited again after its import, but another export conflicts with it', TIMEOUT, async (t) => {
+test('a second edit of an imported cell is a conflict, from any export', TIMEOUT, async (t) => {
   const { ada, csv } = await setUp(t);
   const other = await exportCsv(ada);
-  for (const price of ['2', '3', '1', '5']) {
-    assert.deepEqual(cellsOf(await importCsv(ada, edited(csv, 'Nut', 'Price', price))), []);
-    assert.deepEqual(await stock(ada), ['Bolt 70 1', `Nut 49 ${price}`]);
-  }
+  await importCsv(ada, edited(csv, 'Nut', 'Price', '2'));
+  const again = await importCsv(ada, edited(csv, 'Nut', 'Price', '5'), { onConflict: 'overwrite' });
+  assert.deepEqual(cellsOf(again), ['Nut Price 2 5']);
   assert.equal((await importCsv(ada, other)).written, 0);
   const { id, ...report } = await importCsv(ada, edited(other, 'Nut', 'Price', '6'), { onConflict: 'overwrite' });
   assert.deepEqual([cellsOf(report), await stock(ada)], [['Nut Price 5 6'], ['Bolt 70 1', 'Nut 49 6']]);
   await ada.call('awaitJob', { id: (await ada.call('undoJob', { id })).id });
   assert.deepEqual(await stock(ada), ['Bolt 70 1', 'Nut 49 5']);
+});
+
+// @tier ci, portable
+test('copies of one export keep each other’s cells, through renames, the Trash and an undo', TIMEOUT, async (t) => {
+  const { ada, csv, asProgram } = await setUp(t);
+  const [bens, annas] = [edited(csv, 'Nut', 'Price', '2'), edited(csv, 'Nut', 'Shop', 'Acme')];
+  const keptOf = ({ keptCells: conflicts }: SheetReport) => cellsOf({ conflicts });
+  const first = await importCsv(ada, bens);
+  await ada.call('awaitJob', { id: (await ada.call('undoJob', { id: first.id })).id });
+  assert.deepEqual(keptOf(await importCsv(ada, csv)), []);
+  assert.equal((await importCsv(ada, bens)).written, 1);
+
+  await ada.call('move', { from: { bucket, key: 'Nut' }, to: { bucket, key: 'Hex nut' } });
+  await ada.call('setColumns', { bucket, columns: COLUMNS.with(1, { ...COLUMNS[1], label: 'Cost' } as never) });
+  for (const call of ['deleteRecord', 'undelete'] as const) await ada.call(call, { bucket, key: 'Hex nut' });
+  assert.deepEqual(keptOf(await asProgram(annas)), ['Hex nut Price 2 1']);
+  const { keptCells: [cell = assert.fail()] = [] } = await importCsv(ada, annas, { overwrites: true });
+  assert.deepEqual(await stock(ada), ['Bolt 85 1', 'Hex nut 50 2']);
+
+  const tickedCells = [{ row: cell.row, column: cell.column, fingerprint: cell.fingerprint! }];
+  await importCsv(ada, annas, { tickedCells });
+  assert.deepEqual(keptOf(await importCsv(ada, bens)), ['Hex nut Price 1 2', 'Hex nut Shop Acme ']);
+  assert.deepEqual(await stock(ada), ['Bolt 85 1', 'Hex nut 50 1']);
+});
+
+// @tier ci, portable
+test('a new title is a conflict if a teammate has renamed the record', TIMEOUT, async (t) => {
+  const { ada, csv, asProgram } = await setUp(t);
+  await ada.call('move', { from: { bucket, key: 'Nut' }, to: { bucket, key: 'Hex nut' } });
+  const file = edited(csv, 'Nut', 'Price', '2').replace(/^Nut,/m, 'Wing nut,');
+  const refused = await asProgram(file);
+  assert.deepEqual([refused.failed, cellsOf(refused)], [1, ['Hex nut Name Hex nut Wing nut']]);
+  await importCsv(ada, file, { onConflict: 'keep' });
+  assert.deepEqual(await stock(ada), ['Bolt 70 1', 'Hex nut 49 2']);
+  await importCsv(ada, file, { onConflict: 'overwrite' });
+  assert.deepEqual(await stock(ada), ['Bolt 70 1', 'Wing nut 49 2']);
+});
+
+// @tier ci, portable
+test('an answer covers only the values that the preview has shown', TIMEOUT, async (t) => {
+  const { ada, csv, asProgram } = await setUp(t);
+  const file = edited(edited(csv, 'Bolt', 'Stock', '90'), 'Nut', 'Price', '2');
+  const { conflicts = [] } = await importCsv(ada, file, { dryRun: true, onConflict: 'keep' });
+  const answeredCells = conflicts.map(({ row, column, fingerprint = '' }) => ({ row, column, fingerprint }));
+  await takeOut(ada, 'Bolt', 1);
+  await setField(ada, 'Nut', 'price', 3);
+  for (const onConflict of ['keep', 'overwrite'] as const) {
+    const { failures } = await asProgram(file, { onConflict, answeredCells, withPhrases: true });
+    assert.partialDeepStrictEqual(failures, [{ row: 2 }, { row: 3, phrase: { id: 'changedInPreview' } }]);
+  }
+  assert.deepEqual(await stock(ada), ['Bolt 69 1', 'Nut 49 3']);
+});
+
+// @tier ci
+test('a row’s imports are remembered for the time of an undo, and the last ten beyond it', TIMEOUT, async (t) => {
+  const { team, ada, csv } = await setUp(t);
+  const run = (price: number) => importCsv(ada, edited(csv, 'Nut', 'Price', `${price}`), { onConflict: 'overwrite' });
+  for (let price = 2; price < 15; price += 1) await run(price);
+  team.clock.jump(8 * DAY_MS);
+  await team.pass(10_000);
+  await run(15);
+  assert.deepEqual([(await run(5)).kept, (await run(4)).conflicted], [1, 1]);
 });
 
 for (const isTitled of [false, true])
@@ -221,14 +283,14 @@ test('an unedited link keeps its record, although another has taken the title', 
 });
 
 // @tier ci, portable
-test('without a base, the window has to ask, and a program gets a warning', TIMEOUT, async (t) => {
+test('without a base, the window has to ask, and a program’s rows fail', TIMEOUT, async (t) => {
   const { ada, csv, asProgram } = await setUp(t);
   const file = withoutBase(edited(csv, 'Nut', 'Price', '2'));
   const asked = await importCsv(ada, file, { dryRun: true, onConflict: 'keep' });
-  assert.deepEqual(cellsOf(asked), ['Bolt Stock 70 85', 'Nut Price 1 2']);
-  assert.deepEqual([asked.written, asked.conflicts?.map(({ hasNoBase }) => hasNoBase)], [0, [true, true]]);
-  assert.deepEqual(codesOf(await asProgram(file)), ['NO_BASE']);
-  assert.deepEqual(await stock(ada), ['Bolt 85 1', 'Nut 50 2']);
+  assert.deepEqual(cellsOf(asked), ['Bolt Stock 70 85', 'Nut Stock 49 50', 'Nut Price 1 2']);
+  assert.deepEqual([asked.written, asked.conflicts?.map(({ hasNoBase }) => hasNoBase)], [0, [true, true, true]]);
+  assert.match((await asProgram(file)).failures[1]!.message, /--on-conflict.*--key.*--as-new.*--base/);
+  assert.deepEqual(await stock(ada), ['Bolt 70 1', 'Nut 49 1']);
 });
 
 // @tier ci, portable

@@ -37,7 +37,8 @@ test('the window and programs are told of missing bases and of embedded formulas
   await put('Nut', { serial: '1'.repeat(30_000), note: 'x;=5+5;y' });
   assert.deepEqual(await warningsInWindow(ada), [1, 1]);
   assert.deepEqual(await headersOf('base=true'), ['1', '1']);
-  assert.deepEqual(await headersOf('format=xlsx'), [undefined, undefined]);
+  assert.deepEqual(await headersOf('format=xlsx'), ['1', undefined]);
+  assert.deepEqual(await headersOf('format=xlsx&base=false'), [undefined, undefined]);
 
   // An export of plain files has the table as CSV.
   await ada.call('setColumns', { bucket, columns: [{ field: 'note', label: 'Note', kind: 'text' }] });

@@ -52,7 +52,13 @@ async function ended(device: Device, id: string): Promise<{ written: number; und
 }
 
 async function importCsv(device: Device, csv: Buffer, options: Partial<Params<'openSheetImport'>> = {}) {
-  const { id } = await device.call('openSheetImport', { name: 'a.csv', bucket, dryRun: false, ...options });
+  const { id } = await device.call('openSheetImport', {
+    name: 'a.csv',
+    bucket,
+    dryRun: false,
+    onConflict: 'overwrite',
+    ...options,
+  });
   await device.call('uploadSheet', { id, bytes: csv.toString('base64'), isLast: true });
   return ended(device, id);
 }
@@ -154,13 +160,13 @@ test('an export names the present records, and leaves the bases of other files a
   assert.deepEqual(await stock(ada), ['Drill 2 van', 'Hammer 100 hall']);
 });
 
-test('a program overwrites edits only in a plain bucket', TIMEOUT, async (t) => {
+test('a program’s unchanged file keeps edits, also in a plain bucket', TIMEOUT, async (t) => {
   const { team, ada } = await formTeam(t, ['ada']);
   const ports = { engine: ada.member.dispatch.engine(), runner: ada.member.backend.session.sheets };
   await ada.call('setBucket', { bucket: 'plain', merging: 'people' });
   for (const [folder, written, pages] of [
-    ['plain', 1, 0],
-    [bucket, 0, 1],
+    ['plain', 0, 1],
+    [bucket, 0, 2],
   ] as const) {
     const run = () => team.run(importNow(ports, csvOf(ROWS), '', { bucket: folder, contentType: '', dryRun: false }));
     await run();

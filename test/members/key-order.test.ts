@@ -28,7 +28,12 @@ const changeTable = (row: Row, field: string) =>
 
 async function importRow(row: Row, csv: string): Promise<Job> {
   const { device, bucket } = row;
-  const { id } = await device.call('openSheetImport', { name: 'a.csv', bucket, dryRun: false });
+  const { id } = await device.call('openSheetImport', {
+    name: 'a.csv',
+    bucket,
+    dryRun: false,
+    onConflict: 'overwrite',
+  });
   return ended(row, device.call('uploadSheet', { id, bytes: btoa(csv), isLast: true }));
 }
 

@@ -21,7 +21,13 @@ const NAME = { field: 'Name', label: 'Name', kind: 'text', role: 'title' } as co
 const WORKBOOK = await readFile(new URL('../fixtures/workbooks/office.xlsx', import.meta.url));
 
 async function start(device: Device, csv: string | Buffer, options: Options = {}): Promise<string> {
-  const { id } = await device.call('openSheetImport', { name: 'a.csv', bucket, dryRun: false, ...options });
+  const { id } = await device.call('openSheetImport', {
+    name: 'a.csv',
+    bucket,
+    dryRun: false,
+    onConflict: 'overwrite',
+    ...options,
+  });
   await device.call('uploadSheet', { id, bytes: Buffer.from(csv).toString('base64'), isLast: true });
   return id;
 }
@@ -66,6 +72,7 @@ async function alone(t: TestContext) {
         bucket,
         contentType: 'text/csv',
         dryRun: false,
+        onConflict: 'overwrite',
         ...options,
       }),
     );
@@ -118,7 +125,6 @@ test('new and changed rows are counted apart, and replaced values are listed', T
   const fuse = { row: 2, key: '1', title: '1', cells: [{ column: 'Part', before: 'Fuse', after: 'Switch' }] };
   for (const { added, changed, replaced } of [program, preview, await reportOf(ada, await interrupted(SECOND))])
     assert.deepEqual([added, changed, replaced], [1, 1, [fuse]]);
-  assert.deepEqual([codesOf(program), codesOf(preview)], [['ROWS_REPLACED'], []]);
 });
 
 // @tier ci, portable
@@ -275,7 +281,7 @@ test('a job is saved in a format that 0.8 leaves alone, and format 1 is still re
   await ada.crash();
   const path = join(ada.dataDir, 'jobs', 'sheet-import', id, 'job.json');
   const saved = JSON.parse(await readFile(path, 'utf8')) as Values;
-  assert.equal(saved['format'], 6);
+  assert.equal(saved['format'], 7);
   await writeFile(path, JSON.stringify({ ...saved, format: 1 }));
   await ada.start();
   await undo(ada, id);

@@ -77,7 +77,12 @@ for (const hasMovements of [false, true])
     const { team, ada, ben } = await shop(t);
     if (hasMovements) await take(ada);
     const importSheet = async (device: Device) => {
-      const { id } = await device.call('openSheetImport', { name: 'a.csv', bucket: name.bucket, dryRun: false });
+      const { id } = await device.call('openSheetImport', {
+        name: 'a.csv',
+        bucket: name.bucket,
+        dryRun: false,
+        onConflict: 'overwrite',
+      });
       await device.call('uploadSheet', { id, bytes: btoa('key,n\ndrill,25\n'), isLast: true });
       await device.call('awaitJob', { id });
     };

@@ -15,7 +15,13 @@ const ROWS = 300;
 const KEYS = Array.from({ length: ROWS }, (_, at) => `k${String(at).padStart(3, '0')}`);
 
 async function startImport(device: Device, lines: readonly string[], options: Partial<Params<'openSheetImport'>> = {}) {
-  const { id } = await device.call('openSheetImport', { name: 'a.csv', bucket, dryRun: false, ...options });
+  const { id } = await device.call('openSheetImport', {
+    name: 'a.csv',
+    bucket,
+    dryRun: false,
+    onConflict: 'overwrite',
+    ...options,
+  });
   return device.call('uploadSheet', { id, bytes: Buffer.from(lines.join('\n')).toString('base64'), isLast: true });
 }
 

@@ -103,6 +103,7 @@ async function assertReturnsAsEdited(rows: readonly Row[], format: 'csv' | 'xlsx
       titles: true,
       keepsLater: true,
       totalRow: 'keep',
+      onConflict: 'overwrite',
     } as const;
     const { failures, written } = await importNow(
       { engine: member.engine(), runner: member.session().sheets },

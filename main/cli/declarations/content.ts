@@ -238,7 +238,7 @@ command twice has no further effect.`,
         optionHelp: {
           file: 'Import this file',
           bucket: 'Import into this bucket',
-          key: 'Use this column for the keys',
+          key: 'Use this column for the keys, and update values that an import wrote',
           prefix: 'Add this prefix to the imported keys',
         },
         more: `Folders, zip files, Word documents and exports from Notion, Evernote, Joplin or Keep need --bucket.
@@ -270,6 +270,7 @@ For other encodings, use:
           'view',
           'titles',
           'base',
+          'no-base',
           'file',
           'dir',
           'reachable',

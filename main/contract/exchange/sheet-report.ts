@@ -31,7 +31,13 @@ export interface SheetCell {
   readonly column: string;
 }
 
-/** A cell that was edited in the file, while the record's field has changed too. */
+/** A cell that a preview has shown. */
+export interface PreviewedCell extends SheetCell {
+  /** A hash of the record's value and the file's. */
+  readonly fingerprint: string;
+}
+
+/** A cell whose record has a value that the file's author may not have seen. */
 export interface CellConflict extends SheetCell {
   readonly key: string;
   readonly title: string;
@@ -41,6 +47,8 @@ export interface CellConflict extends SheetCell {
   readonly after: string;
   /** The row has no base, so it is unknown which side has changed. */
   readonly hasNoBase?: true;
+  /** @internal See `PreviewedCell`. HTTP responses omit it. */
+  readonly fingerprint?: string;
 }
 
 /**
@@ -87,10 +95,7 @@ export interface SheetWarning extends RowMessage<
   | 'STRAY_QUOTE'
   | 'LINK_NOT_FOUND'
   | 'NOT_A_NUMBER'
-  | 'COUNT_KEPT'
   | 'EDIT_KEPT'
-  | 'CELL_CONFLICT'
-  | 'NO_BASE'
   | 'READ_AS_NUMBER'
   | 'READ_AS_CHOICE'
   | 'LEFT_AS_TEXT'
@@ -106,7 +111,6 @@ export interface SheetWarning extends RowMessage<
   | 'QUOTED_ROW'
   | 'SAME_TITLE'
   | 'LINK_AMBIGUOUS'
-  | 'ROWS_REPLACED'
   | 'ROW_COPIED'
   | 'LINKS_INCOMPLETE'
   | 'AMBIGUOUS_TEXT'
@@ -138,6 +142,13 @@ export interface SheetReport extends SheetSource, ExpiryWarnings {
   readonly conflicted?: number;
   /** The first 500 of these cells. Absent if there are none. */
   readonly conflicts?: readonly CellConflict[];
+  /**
+   * The number of cells that are as exported or as imported earlier, while the latest import of the same export wrote
+   * another value. The records keep their values. Absent if 0.
+   */
+  readonly kept?: number;
+  /** The first 500 of these cells. Absent if there are none. */
+  readonly keptCells?: readonly CellConflict[];
   /** The columns with ambiguous cells, however they were decided. Absent if there are none. */
   readonly ambiguous?: readonly AmbiguousColumn[];
   readonly columns: readonly SheetColumn[];
@@ -159,7 +170,7 @@ export interface SheetReport extends SheetSource, ExpiryWarnings {
   readonly isGuess?: boolean;
   /**
    * The first 100 rows whose name may be a reformatted key, such as `7` for `007`, with up to four candidate keys each.
-   * Absent if there are none.
+   * Omits the rows whose base proves their key. Absent if there are none.
    */
   readonly respelled?: readonly { readonly row: number; readonly name: string; readonly keys: readonly string[] }[];
   /** The first 100 rows with an unclosed quote, which is read as a plain character. Absent if there are none. */

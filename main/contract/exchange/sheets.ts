@@ -1,6 +1,13 @@
 /** Spreadsheet imports whose file a window uploads in pieces. */
 import type { Job } from '../jobs.ts';
-import type { ConflictChoice, QuotedRowsChoice, SheetCell, SheetColumnChoice, TotalRowChoice } from './sheet-report.ts';
+import type {
+  ConflictChoice,
+  QuotedRowsChoice,
+  SheetCell,
+  SheetColumnChoice,
+  PreviewedCell,
+  TotalRowChoice,
+} from './sheet-report.ts';
 
 export interface SheetCalls {
   /**
@@ -9,7 +16,9 @@ export interface SheetCalls {
    * - `key`: the column that names the records.
    * - `overwrites`: also overwrite values that changed after the file was saved.
    * - `onConflict`: decides the cells that changed in the file and in the table. `exceptCells` get the other choice.
-   * - `respelled`: match a row named `7` to the record `007`.
+   * - `answeredCells`: limits `onConflict` to these conflicts. An undecided conflict fails its row.
+   * - `tickedCells`: the `keptCells` of the report that are written. `overwrites` does not cover them.
+   * - `respelled`: match a row named `7` to the record `007`, or add it. By default it fails.
    * - `headings`: whether the table has a heading row.
    * - `sheet`: the workbook's sheet to read.
    * - `headerRow`: the number of the heading row, or 0 for none.
@@ -27,6 +36,8 @@ export interface SheetCalls {
     readonly overwrites?: boolean;
     readonly onConflict?: ConflictChoice;
     readonly exceptCells?: readonly SheetCell[];
+    readonly answeredCells?: readonly PreviewedCell[];
+    readonly tickedCells?: readonly PreviewedCell[];
     readonly respelled?: boolean;
     readonly headings?: boolean;
     readonly sheet?: string;

@@ -18,6 +18,8 @@ import { hashOfParts } from '../../base/formats/versions.ts';
 
 /** Each source has its own bases, so that importing an export does not make the original files look changed. */
 export type Source = 'files' | 'exported-files' | 'sheet' | 'exported-sheet';
+/** Spreadsheets that carry the bases of an export have their own pages too. */
+export type PageSource = Source | `based-${Source}`;
 
 const FORMAT = 1;
 /** A page ends with the base that passes this size. Together they fit into a value. */
@@ -33,6 +35,10 @@ const BASE = v.object({
   files: v.exactOptional(v.array(v.string())),
   /** See `field-hashes.ts`. */
   fields: v.exactOptional(v.string()),
+  /** The hash of the value that an import last wrote to a field, or none, where `fields` does not end with that. */
+  written: v.exactOptional(v.string()),
+  /** The cells that this import wrote, in the format of `fields`, if the row came from an export with a base. */
+  edits: v.exactOptional(v.object({ exportId: v.string(), fields: v.string() })),
 });
 const PAGE = v.object({
   version: v.literal(FORMAT),
@@ -70,7 +76,7 @@ export class BasePages {
   }
 
   /** Lowest rank first. */
-  async ofBucket(bucket: string, source: Source): Promise<readonly Page[]> {
+  async ofBucket(bucket: string, source: PageSource): Promise<readonly Page[]> {
     const pages = this.exist
       ? await readAll(this.#engine, IMPORTS_BUCKET, PAGE, { prefix: prefixOf(bucket, source) })
       : [];
@@ -89,7 +95,7 @@ export class BasePages {
   }
 
   async add(
-    { bucket, source, job, rank }: { bucket: string; source: Source; job: string; rank: number },
+    { bucket, source, job, rank }: { bucket: string; source: PageSource; job: string; rank: number },
     all: readonly Base[],
   ): Promise<void> {
     await setUp(this.#engine, IMPORTS_BUCKET);
@@ -114,7 +120,7 @@ export class BasePages {
   }
 }
 
-function prefixOf(bucket: string, source: Source): string {
+function prefixOf(bucket: string, source: PageSource): string {
   return `${hashOfParts(bucket)}/${source}/`;
 }
 

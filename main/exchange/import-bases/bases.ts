@@ -1,6 +1,7 @@
 /**
  * A *base* records which record an import made of a file or a row, and hashes of what it imported. The next import
- * writes only what differs from the base, at the record's present key. Only buckets that merge automatically have bases.
+ * writes only what differs from the base, at the record's present key. Files have bases only in buckets that merge
+ * automatically. In other buckets, a row's base does not lead to a moved record.
  */
 import { isDeepStrictEqual } from 'node:util';
 import * as v from 'valibot';
@@ -23,11 +24,12 @@ import { planRevival, type Revival } from '../../data/moves/deleted/revive.ts';
 import { contextOf, hashOfParts, isLive } from '../../base/formats/versions.ts';
 import { hashOfVersion, type WriteEntry } from '../../data/undo/journal.ts';
 import { revertJournal, type UndoOptions, type UndoPorts } from '../../data/undo/revert.ts';
+import { groupBy } from '../../shared/group-by.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
-import { type Base, BasePages, type Page, readAll, type Source } from './base-pages.ts';
+import { type Base, BasePages, type Page, type PageSource, readAll, type Source } from './base-pages.ts';
 import { type ExportedRecord, knownMoves, locateByValue, locateExported } from './exported-records.ts';
 
-export type Hashes = Pick<Base, 'files' | 'fields'>;
+export type Hashes = Pick<Base, 'files' | 'fields' | 'written' | 'edits'>;
 
 export interface BaseWriter {
   readonly job: string;
@@ -35,6 +37,8 @@ export interface BaseWriter {
 
 interface BasesOptions {
   readonly source: Source;
+  /** The spreadsheet carries the bases of an export. */
+  readonly isBased?: boolean;
   /** Uses the offline fallback. */
   readonly fallback: boolean;
   /** The `keyId` of every file or row. It is called only if a record has moved. */
@@ -73,16 +77,27 @@ export type Earlier =
 /** A version of a record: its key, and its context or the token of its write. */
 export type Sighting = KeyName & { readonly past: CausalContext | string };
 
+/** The version that an import wrote to the record `origin`, and the version before it. */
+interface Written {
+  readonly origin: string;
+  readonly version: ReadSibling;
+  readonly previous: ReadSibling | undefined;
+}
+
 interface BucketBases {
   readonly pages: readonly Page[];
   readonly bases: Map<string, Base>;
   readonly undone: Map<string, Base>;
+  /** The bases that have `edits`, by origin, oldest first. Later bases do not hide them. */
+  readonly edited: ReadonlyMap<string, readonly Base[]>;
   readonly unsaved: Base[];
   rank: number;
 }
 
 /** A folder that was moved into itself gives a key endlessly many former names. */
 const FORMER_NAMES_MAX = 64;
+/** The number of a record's `edits` that outlast the time for an undo. */
+const EDITS_MAX = 10;
 
 export class ImportBases {
   readonly #engine: Engine;
@@ -105,14 +120,34 @@ export class ImportBases {
   }
 
   /** An export names records by the keys that they had when it was made. */
-  get isExport(): boolean {
+  get #isExport(): boolean {
     return this.#options.source.startsWith('exported');
+  }
+
+  get #pageSource(): PageSource {
+    const { source, isBased } = this.#options;
+    return isBased === true ? `based-${source}` : source;
   }
 
   /** Whether this import stores bases. */
   areKeptIn(bucket: string): boolean {
-    const { writer } = this.#options;
-    return writer !== undefined && isFollowedIn(this.#ports, bucket);
+    return this.#options.writer !== undefined && this.#existIn(bucket);
+  }
+
+  #existIn(bucket: string): boolean {
+    return this.#options.source.endsWith('sheet') || isFollowedIn(this.#ports, bucket);
+  }
+
+  /** The base of the row `name`, if that was imported as the record `origin`. */
+  async baseOf({ bucket, key }: KeyName, origin: string | undefined): Promise<Base | undefined> {
+    const base = (await this.#loadCachedBases(bucket)).bases.get(key);
+    return base?.origin === origin ? base : undefined;
+  }
+
+  /** The cells that each import of an export has written to a record, oldest first. */
+  async editsOf(bucket: string, origin: string, exportId: string): Promise<readonly string[]> {
+    const bases = (await this.#loadCachedBases(bucket)).edited.get(origin) ?? [];
+    return bases.flatMap(({ edits }) => (edits?.exportId === exportId ? edits.fields : []));
   }
 
   /** Whether a bucket was imported into, and all its records have moved away or were deleted since. */
@@ -122,7 +157,7 @@ export class ImportBases {
 
   /** The bucket to which the first of these imported records has moved, if its own is vacated. */
   async resolveHomeBucket(bucket: string, keys: readonly string[]): Promise<string> {
-    for (const key of (await this.isVacated(bucket)) ? keys : []) {
+    for (const key of isFollowedIn(this.#ports, bucket) && (await this.isVacated(bucket)) ? keys : []) {
       const found = (await this.#locate({ bucket, key }))?.found;
       if (found?.state === 'live') return found.name.bucket;
     }
@@ -162,10 +197,7 @@ export class ImportBases {
     const { origin, found } = record;
     if (found.state === 'unknown')
       return (await this.#imported(name, incoming)) ?? this.#collected(name, origin, exported);
-    if (found.state === 'live') {
-      const base = (await this.#loadCachedBases(name.bucket)).bases.get(name.key);
-      return this.#live(found, base?.origin === origin ? base : undefined);
-    }
+    if (found.state === 'live') return this.#live(found, await this.baseOf(name, origin));
     return this.#deleted(name, incoming, exported, record);
   }
 
@@ -255,13 +287,17 @@ export class ImportBases {
       if (!isUnchanged && base.fields === undefined) return undefined;
       if (await this.#isClaimed(found.name, base)) return undefined;
       const others = isUnchanged ? [] : await this.#valuesAt(name);
-      if (others.length > 0 && (this.isExport || (await incoming.matchesValue(others)))) return undefined;
+      if (others.length > 0 && (this.#isExport || (await incoming.matchesValue(others)))) return undefined;
     }
     return this.#live(found, base);
   }
 
   /** Sets the base of the file or row `name`. `hashesOf` gets the record's present base, if it has one. */
-  async set(name: KeyName, record: Sighting, hashesOf: (base: Hashes) => Hashes | Promise<Hashes>): Promise<void> {
+  async set(
+    name: KeyName,
+    record: Sighting,
+    hashesOf: (base: Hashes, origin: string) => Hashes | Promise<Hashes>,
+  ): Promise<void> {
     if (!this.areKeptIn(name.bucket)) return;
     const { bucket, key } = record;
     const past = typeof record.past === 'string' ? contextOfToken(bucket, key, record.past) : record.past;
@@ -269,8 +305,9 @@ export class ImportBases {
     if (origin === undefined) return;
     const { bases, unsaved } = await this.#loadCachedBases(name.bucket);
     const known = bases.get(name.key);
-    const hashes = await hashesOf(known?.origin === origin ? known : {});
-    if (isDeepStrictEqual(known, { ...known, origin, ...hashes })) return;
+    const hashes = await hashesOf(known?.origin === origin ? known : {}, origin);
+    const isSame = isDeepStrictEqual(known, { ...known, origin, ...hashes }) && known?.written === hashes.written;
+    if (isSame && hashes.edits === undefined) return;
     const base = { key: name.key, origin, ...(!isSameKey(name, record) && { movedTo: { bucket, key } }), ...hashes };
     bases.set(name.key, base);
     unsaved.push(base);
@@ -280,17 +317,22 @@ export class ImportBases {
   async setWritten(
     name: KeyName,
     { bucket, key, hash }: Pick<WriteEntry, 'bucket' | 'key' | 'hash'>,
-    hashesOf: (base: Hashes) => Hashes | Promise<Hashes>,
+    hashesOf: (base: Hashes, write: Written) => Hashes | Promise<Hashes>,
   ): Promise<void> {
     if (!this.areKeptIn(name.bucket)) return;
     const { siblings, versions } = await this.#ports.keys.history({ bucket, key });
-    const written = [...siblings, ...versions].find((version) => hashOfVersion(version) === hash);
-    if (written !== undefined) await this.set(name, { bucket, key, past: written.past }, hashesOf);
+    const all = [...siblings, ...versions];
+    const at = all.findIndex((version) => hashOfVersion(version) === hash);
+    const [version, previous] = [all[at], all[at + 1]];
+    if (version === undefined) return;
+    await this.set(name, { bucket, key, past: version.past }, (base, origin) =>
+      hashesOf(base, { origin, version, previous }),
+    );
   }
 
   /** Call this after each group of keys, before the job counts them as done. */
   async save(): Promise<void> {
-    const { source, writer } = this.#options;
+    const [source, { writer }] = [this.#pageSource, this.#options];
     for (const [bucket, loading] of this.#buckets) {
       const known = await loading;
       if (writer === undefined || known.unsaved.length === 0) continue;
@@ -303,9 +345,16 @@ export class ImportBases {
   /** Drops the bases that no undo can bring back, from the pages where they are at least half. */
   async #prune(pages: readonly Page[]): Promise<void> {
     const replaced = new Set<string>();
+    const editCounts = new Map<string, number>();
+    const isRecentEdit = ({ origin, edits }: Base): boolean => {
+      if (edits === undefined) return false;
+      const count = (editCounts.get(origin) ?? 0) + 1;
+      editCounts.set(origin, count);
+      return count <= EDITS_MAX;
+    };
     for (const page of pages.toReversed()) {
       const { bases, undone = [], at } = page.value;
-      const needed = bases.filter(({ key }) => !replaced.has(key));
+      const needed = bases.filter((base) => isRecentEdit(base) || !replaced.has(base.key));
       const value = { ...page.value, undone: undone.filter(({ key }) => !replaced.has(key)) };
       if (2 * (needed.length + value.undone.length) <= bases.length + undone.length)
         await this.#pages.write({ ...page, value }, needed);
@@ -353,14 +402,19 @@ export class ImportBases {
   }
 
   async #load(bucket: string): Promise<BucketBases> {
-    const pages = isFollowedIn(this.#ports, bucket) ? await this.#pages.ofBucket(bucket, this.#options.source) : [];
-    const bases = new Map(pages.flatMap(({ value }) => value.bases.map((base) => [base.key, base])));
+    const { source, isBased } = this.#options;
+    const pages = this.#existIn(bucket) ? await this.#pages.ofBucket(bucket, this.#pageSource) : [];
+    // The imports of other spreadsheets still lead to records that have moved.
+    const all = isBased === true ? [...(await this.#pages.ofBucket(bucket, source)), ...pages] : pages;
+    const bases = new Map(all.flatMap(({ value }) => value.bases.map((base) => [base.key, base])));
+    const withEdits = pages.flatMap(({ value }) => value.bases.filter(({ edits }) => edits !== undefined));
+    const edited = groupBy(withEdits, ({ origin }) => origin);
     const undone = new Map<string, Base>();
-    for (const { value } of pages) {
+    for (const { value } of all) {
       for (const { key } of value.bases) undone.delete(key);
       for (const base of value.undone ?? []) undone.set(base.key, base);
     }
-    return { pages, bases, undone, unsaved: [], rank: pages.at(-1)?.value.rank ?? 0 };
+    return { pages, bases, undone, edited, unsaved: [], rank: pages.at(-1)?.value.rank ?? 0 };
   }
 }
 

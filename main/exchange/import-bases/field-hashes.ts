@@ -6,7 +6,7 @@ import { essenceOf } from '../../shared/content-type.ts';
 export type FieldHashes = ReadonlyMap<string, string>;
 
 /** 36 bits. A value is only compared with the same field's earlier value. */
-const HASH_CHARS = 6;
+export const HASH_CHARS = 6;
 /** The columns of the widest spreadsheet. Further fields have no base. */
 const FIELDS_MAX = 16_384;
 /** 96 bits. */

@@ -62,15 +62,16 @@ export const SHEET_CALLS = defineCalls<SheetsHost>()({
       headerRow: optional(v.pipe(v.number(), v.safeInteger(), v.minValue(0))),
       columns: optional(list(columnChoice, COLUMNS_MAX)),
     }),
-    async handle(host, { name, key, overwrites = false, respelled = false, headings, ...options }) {
+    async handle(host, { name, key, overwrites = false, respelled, headings, ...options }) {
       const { session } = host;
       const job = openImport(session.sheets, name, {
         contentType: '',
+        tickedCells: [],
         ...options,
         ...(key !== undefined && { keyColumn: key }),
         ...(headings !== undefined && { hasHeadings: headings }),
         keepsLater: !overwrites,
-        findsRespelled: respelled,
+        ...(respelled !== undefined && { findsRespelled: respelled }),
         isHereEnough: true,
         titles: true,
         readsAmounts: true,

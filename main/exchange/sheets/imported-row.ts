@@ -6,12 +6,36 @@
 import type { ReadSibling } from '../../../p2p/index.ts';
 import { type Cell, cellToText } from '../../shared/fields/cell.ts';
 import type { Hashes } from '../import-bases/bases.ts';
-import { decodeFields, encodeFields, fieldHash } from '../import-bases/field-hashes.ts';
-import { importedText, matchesRecord, storedCell } from './record-row.ts';
+import { decodeFields, encodeFields, fieldHash, type FieldHashes, HASH_CHARS } from '../import-bases/field-hashes.ts';
+import { importedText, matchesRecord, recordIn, toExportedCell, valueForColumn } from './record-row.ts';
 import type { Column } from './table.ts';
 
 /** Stands for a field in a base, whose value is the id of the imported export. No column has an empty name. */
 const EXPORT_FIELD = fieldHash('');
+const EMPTY = fieldHash('');
+
+/** What the import of a row did to its record. */
+interface Outcome {
+  /** The record's JSON. `before` is absent if the record is new. */
+  readonly before: string | undefined;
+  readonly after: string;
+  /** Set if the row has the base of an export. */
+  readonly exportId: string | undefined;
+  /** Ambiguous cells that nobody has decided. They get no hashes, so that the next import reports them again. */
+  readonly undecided?: readonly Column[];
+}
+
+/** A cell and its field, compared with the row's last import. */
+interface SinceImport {
+  /** The cell is as in the last import. */
+  readonly isRepeated: boolean;
+  /** The field has the value that an import wrote. */
+  readonly isIntact: boolean;
+  /** That value was this cell's, which is now read differently. */
+  readonly isReread: boolean;
+  /** An import wrote a value other than an empty one. */
+  readonly wasFilled: boolean;
+}
 
 export class ImportedRow {
   readonly #columns: readonly Column[];
@@ -35,41 +59,49 @@ export class ImportedRow {
     return values.some(({ value = [] }) => matchesRecord(Buffer.from(value).toString(), columns, this.#cells));
   }
 
-  /**
-   * The columns whose cell is unchanged, while the record `text` has been edited there. A field that nobody edited is
-   * written again if its cell is now read differently.
-   */
-  outdated(base: Hashes, text: string, columns: readonly Column[]): readonly Column[] {
-    const fields = decodeFields(base.fields);
-    return columns.filter((column) => {
-      const hashes = fields.get(idOf(column)) ?? '';
-      return this.#isUnchanged(column, hashes) && !hashes.endsWith(storedHash(text, column));
-    });
+  /** Compares cells with `base`, and their fields in the record `text` with what imports wrote. */
+  sinceImport(base: Hashes, text: string): (column: Column) => SinceImport {
+    const [fields, written, stored] = [decodeFields(base.fields), writtenHashes(base), storedTexts(text)];
+    return (column) => {
+      const [hashes, hash] = [entryOf(fields, column), entryOf(written, column) ?? ''];
+      const [isRepeated, isIntact] = [this.#isUnchanged(column, hashes), hash === fieldHash(stored(column))];
+      const isReread = isRepeated && isIntact && hashes?.endsWith(hash) === true;
+      return { isRepeated, isIntact, isReread, wasFilled: hash !== '' && hash !== EMPTY };
+    };
   }
 
-  /** Whether the record `text` still has the value that was last imported into the column. */
-  isStored(base: Hashes, text: string, column: Column): boolean {
-    return decodeFields(base.fields).get(idOf(column))?.endsWith(storedHash(text, column)) === true;
+  /** For each import in `edits` that wrote the column, whether it wrote this row's cell. */
+  matchesEdits(edits: readonly FieldHashes[], column: Column): readonly boolean[] {
+    const id = fieldIdOf(column);
+    return edits.filter((fields) => fields.has(id)).map((fields) => this.#isUnchanged(column, fields.get(id)));
   }
 
-  isFromExport(base: Hashes, exportId: string): boolean {
-    return decodeFields(base.fields).get(EXPORT_FIELD) === exportId;
-  }
-
-  /**
-   * The hashes that follow `base` once the row is imported. Columns that the file lacks keep theirs.
-   * @param undecided Conflicts that nobody has decided. They get no hashes, so that the next import reports them again.
-   */
-  hashesAfter(base: Hashes, exportId?: string, undecided: readonly Column[] = []): Hashes {
+  /** The hashes that follow `base` once the row is imported. Columns that the file lacks keep theirs. */
+  hashesAfter(base: Hashes, { before, after, exportId, undecided = [] }: Outcome): Hashes {
     const fields = new Map(decodeFields(base.fields));
+    const [written, edits] = [writtenHashes(base), new Map<string, string>()];
+    const was = storedTexts(before);
+    const is = after === before ? was : storedTexts(after);
     for (const column of this.#columns) {
       const cell = this.#cells[column.index];
-      fields.set(idOf(column), [...new Set([cellToText(cell), importedText(cell, column)])].map(fieldHash).join(''));
+      const [id, texts] = [idOf(column), [...new Set([cellToText(cell), importedText(cell, column)])]];
+      const [hashes, stored] = [texts.map(fieldHash).join(''), is(column)];
+      fields.set(id, hashes);
+      if (before !== undefined && was(column) === stored) written.set(id, entryOf(written, column) ?? '');
+      else {
+        written.set(id, stored === texts.at(-1) ? hashes.slice(-HASH_CHARS) : fieldHash(stored));
+        edits.set(fieldIdOf(column), hashes);
+      }
     }
     for (const column of undecided) fields.delete(idOf(column));
-    if (exportId === undefined) fields.delete(EXPORT_FIELD);
-    else fields.set(EXPORT_FIELD, exportId);
-    return { fields: encodeFields(fields) };
+    if (exportId !== undefined)
+      return {
+        fields: encodeFields(fields.set(EXPORT_FIELD, exportId)),
+        ...(edits.size > 0 && { edits: { exportId, fields: encodeFields(edits) } }),
+      };
+    fields.delete(EXPORT_FIELD);
+    const others = [...written].filter(([id, hash]) => hash !== (fields.get(id) ?? '').slice(-HASH_CHARS));
+    return { fields: encodeFields(fields), ...(others.length > 0 && { written: encodeFields(new Map(others)) }) };
   }
 
   #isUnchanged(column: Column, hashes = ''): boolean {
@@ -80,14 +112,47 @@ export class ImportedRow {
   }
 }
 
-function storedHash(text: string, column: Column): string {
-  return fieldHash(cellToText(storedCell(text, column)));
+/** The base of a row whose import wrote these texts. */
+export function hashesOfTexts(texts: ReadonlyMap<Column, string>): Hashes {
+  return { fields: encodeFields(new Map(Array.from(texts, ([column, text]) => [idOf(column), fieldHash(text)]))) };
 }
 
-const ids = new WeakMap<Column, string>();
+/** Parses a record once, and returns the text of each column's field. */
+export function storedTexts(text = ''): (column: Column) => string {
+  const members = new Map(recordIn(text)?.parts.map(({ name, value }) => [name, value]));
+  return (column) => {
+    const node = valueForColumn(members, column);
+    return node === undefined ? '' : cellToText(toExportedCell(node, text));
+  };
+}
+
+/** The hash of the value that an import last wrote to each field. The cells of an export are people's edits instead. */
+function writtenHashes(base: Hashes): Map<string, string> {
+  const fields = decodeFields(base.fields);
+  const lastOf = (hashes: string): string => (fields.has(EXPORT_FIELD) ? '' : hashes.slice(-HASH_CHARS));
+  return new Map([
+    ...Array.from(fields, ([id, hashes]) => [id, lastOf(hashes)] as const),
+    ...decodeFields(base.written),
+  ]);
+}
+
+/** A file may head a column by its new label, and its last import by the field. */
+function entryOf(fields: FieldHashes, column: Column): string | undefined {
+  return fields.get(idOf(column)) ?? fields.get(fieldIdOf(column));
+}
+
+const ids = new WeakMap<Column, readonly [heading: string, field: string]>();
+
+function idsOf(column: Column): readonly [heading: string, field: string] {
+  const known = ids.get(column) ?? [fieldHash(column.name), fieldHash(column.field ?? column.name)];
+  ids.set(column, known);
+  return known;
+}
 
 function idOf(column: Column): string {
-  const id = ids.get(column) ?? fieldHash(column.name);
-  ids.set(column, id);
-  return id;
+  return idsOf(column)[0];
+}
+
+function fieldIdOf(column: Column): string {
+  return idsOf(column)[1];
 }

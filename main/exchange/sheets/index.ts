@@ -8,7 +8,7 @@ import { beginBucket } from '../../data/folders/everywhere.ts';
 import type { RowCache } from '../../data/records/row-cache.ts';
 import { changeColumns } from '../../data/undo/journaling.ts';
 import { type SteppedJob, Steps } from '../../data/undo/steps.ts';
-import { firstRows, sheetBasis, sheetTally, type SheetTally } from './tally.ts';
+import { firstRows, type NormalizedName, sheetBasis, sheetTally, type SheetTally } from './tally.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { type BaseWriter, ImportBases } from '../import-bases/bases.ts';
 import { AmbiguousCells } from './changes/ambiguous-cells.ts';
@@ -26,7 +26,7 @@ import { withRowIds } from './row-ids.ts';
 import type { Rename, Renamed } from './row-renames.ts';
 import { readCsv } from './read-csv.ts';
 import { keyRows, type KeyedTable } from './row-keys.ts';
-import { normalizedNamesForReport, normalizedNames, withMatchedKeys, type NormalizedName } from './normalized-names.ts';
+import { normalizedNames, withMatchedKeys } from './normalized-names.ts';
 import { KEY_COLUMN, REPORTED_ROWS_MAX, type Rows, type Sheet, type TableRow } from './sheet.ts';
 import type { Column, Table } from './table.ts';
 import { type Layout, type LayoutOptions, rangeWarnings, readLayout } from './layout.ts';
@@ -69,13 +69,12 @@ export interface SheetImport extends LayoutOptions, ConflictOptions, EditedCellC
   /** Falls back to the local copy if other devices are offline. */
   readonly fallback?: boolean;
   /**
-   * If `true`, changes and deletions that were made after the file was saved stay. If absent, only the changes since
-   * the last import of a cell stay. If `false`, every cell is written.
+   * Later changes stay unless this is `false`. If `true`, so do the deletions of records that the file has a version of.
    */
   readonly keepsLater?: boolean;
   /**
-   * If `true`, a row named `7` updates the record `007`, provided that is the only match. If absent, such rows are only
-   * reported. If `false`, they are reported only in a dry run.
+   * If `true`, a row named `7` updates the record `007`, provided that is the only match. If `false`, it becomes a
+   * new record, and is reported only in a dry run. If absent, it fails.
    */
   readonly findsRespelled?: boolean;
   /** Reads a new column of amounts with a currency or with grouped digits as numbers. By default it stays text. */
@@ -106,7 +105,7 @@ export interface SheetImport extends LayoutOptions, ConflictOptions, EditedCellC
  * @throws ApiError if the file is not a table, or the signal's reason.
  */
 export async function importSheet(engine: Engine, bytes: Uint8Array, request: SheetImport): Promise<SheetReport> {
-  const { findsRespelled, job, onTable } = request;
+  const { job, onTable } = request;
   const sheet = await readSheet(bytes, request);
   const layout = await readLayout(sheet, request);
   const { table: withoutBases, exported } = await splitBases(layout.table, engine.teamId);
@@ -117,7 +116,7 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
   const { named, bases, bucket, basis, keyWarnings } = await resolveImportTarget(
     engine,
     table,
-    layout.isNamed,
+    { isNamed: layout.isNamed, isBased: exported !== undefined },
     request,
   );
   const { folder, respelled: known, save } = basis;
@@ -140,7 +139,7 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
     onTable?.({ ...table, columns, rows: keyed.rows }, source);
   };
   onColumns(plan.columns);
-  const respelled = known ?? (await findNormalizedNames(keyed, engine, request));
+  const respelled = known ?? (await findNormalizedNames(keyed, engine, { ...request, exported }));
   await save?.(respelled);
   const steps = job && (await Steps.open(job, sheetTally));
   const declarations = new ColumnDeclarations(plan, async (changes: readonly SchemaChange[]) => {
@@ -149,7 +148,7 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
     return changeColumns(engine, steps.journal, { bucket, changes, used: [...(folder.fields ?? [])] });
   });
   const asExport = exportOptions({ ...keyed, ids: table.ids, exported }, folder, request);
-  const report = await importTable(engine, findsRespelled === true ? withMatchedKeys(keyed, respelled) : keyed, {
+  const report = await importTable(engine, withMatchedKeys(keyed, respelled, request), {
     ...request,
     onColumns,
     declarations,
@@ -158,6 +157,7 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
     keyFields: folder.keyFields,
     rowIds: table.ids,
     ...asExport,
+    fileBases: exported,
     defaults: missingDefaults(folder, plan.columns, request),
     namedBucket: request.bucket,
     bases,
@@ -175,6 +175,7 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
     ...plan.choiceWarnings,
     ...withoutReported(displayed.warnings, report),
   ]);
+  const unproven = respelled.filter(({ isProven }) => isProven !== true);
   const deleted = plan.ignored.filter(({ spec }) => spec?.deleted === true).map(({ name }) => name);
   return {
     ...report,
@@ -186,7 +187,7 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
     }),
     ...(report.written > 0 && plan.declarations.length > 0 && { declared: plan.declarations }),
     ...fileNotes(sheet, layout, deleted),
-    ...(respelled.length > 0 && { respelled: respelled.slice(0, REPORTED_ROWS_MAX) }),
+    ...(unproven.length > 0 && { respelled: unproven.slice(0, REPORTED_ROWS_MAX) }),
   };
 }
 
@@ -206,7 +207,7 @@ function exportOptions(
   file: KeyedTable & { readonly ids: Table['ids']; readonly exported: FileBases | undefined },
   { fields, numberFields }: Folder,
   request: SheetImport,
-): Pick<ImportOptions, 'isExport' | 'exported' | 'ambiguousCells'> {
+): Pick<ImportOptions, 'exported' | 'ambiguousCells'> & { readonly isExport: boolean } {
   const exported = request.asNew === true || request.keepsLater === false ? undefined : file.exported;
   const hasBases = exported !== undefined;
   const isExport = file.isExport === true || file.ids !== undefined || hasBases;
@@ -249,20 +250,27 @@ interface Target {
   readonly keyWarnings: readonly SheetWarning[];
 }
 
+interface FileKind {
+  /** The file has its key column. */
+  readonly isNamed: boolean;
+  /** The file carries the bases of an export. */
+  readonly isBased: boolean;
+}
+
 /** Finds the bucket and the keys to which the rows are written. */
 async function resolveImportTarget(
   engine: Engine,
   table: Table,
-  isNamed: boolean,
+  kind: FileKind,
   request: SheetImport,
 ): Promise<Target> {
   const inFileOrder = withPlainKeys(keyRows(table, request.keyColumn));
-  const home = await openImportBases(engine, inFileOrder, isNamed, request);
+  const home = await openImportBases(engine, inFileOrder, kind, request);
   const basis = await loadFolderSnapshot(engine, { ...request, bucket: home.bucket });
-  const moved = isNamed ? undefined : movedKeyColumn(table, basis.folder);
+  const moved = kind.isNamed ? undefined : movedKeyColumn(table, basis.folder);
   if (moved === undefined) return { ...home, named: inFileOrder, basis, keyWarnings: [] };
   const named = keyedFrom(moved, table);
-  const { bases } = await openImportBases(engine, named, isNamed, request);
+  const { bases } = await openImportBases(engine, named, kind, request);
   const phrase = t.phrase('keyColumnKept', { column: moved.name });
   const keyWarnings = [columnWarning(moved, table.head?.number ?? 0, 'KEY_COLUMN', phrase)];
   return { ...home, named, bases, basis, keyWarnings };
@@ -289,12 +297,13 @@ function keyedFrom(first: Column, table: Table): KeyedTable {
 async function openImportBases(
   engine: Engine,
   { rows }: KeyedTable,
-  isNamed: boolean,
+  { isNamed, isBased }: FileKind,
   { bucket, keyColumn = KEY_COLUMN, fallback = false, writer }: SheetImport,
 ): Promise<{ readonly bases: ImportBases; readonly bucket: string }> {
   const keys = rows.flatMap(({ key }) => (typeof key === 'string' ? key : []));
   const bases = new ImportBases(engine, {
     source: isNamed && keyColumn === KEY_COLUMN ? 'exported-sheet' : 'sheet',
+    isBased,
     fallback,
     names: () => Promise.resolve(new Set(keys.map((key) => keyId({ bucket, key })))),
     writer,
@@ -325,12 +334,10 @@ async function loadFolderSnapshot(engine: Engine, { bucket, job }: SheetImport):
 function findNormalizedNames(
   table: KeyedTable,
   engine: Engine,
-  { bucket, dryRun, fallback = false, findsRespelled, asNew }: SheetImport,
+  { bucket, dryRun, fallback = false, findsRespelled, asNew, exported }: SheetImport & Pick<ImportOptions, 'exported'>,
 ): Promise<readonly NormalizedName[]> {
-  if (asNew === true) return Promise.resolve([]);
-  if (dryRun || findsRespelled === true)
-    return normalizedNames(engine, table, { bucket, acceptsStale: fallback || findsRespelled !== true });
-  return findsRespelled === false ? Promise.resolve([]) : normalizedNamesForReport(engine, table, bucket);
+  if (asNew === true || (findsRespelled === false && !dryRun && exported === undefined)) return Promise.resolve([]);
+  return normalizedNames(engine, table, { bucket, acceptsStale: fallback || findsRespelled !== true, exported });
 }
 
 async function readSheet(

@@ -4,14 +4,17 @@
  *
  *     records    007   B12   1.1   1.10          row 7      007
  *     rows       7     B12   1.1   5             row 5      a new record
+ *
+ * The base of an export proves such a match. Any other row fails, unless the caller has decided.
  */
 import { ApiError } from '../../contract/api-error.ts';
 import { createYielder } from '../../base/engine/backoff.ts';
-import type { SheetReport } from '../../contract/exchange/sheet-report.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { listIndexPages } from '../../base/engine/every-key.ts';
 import { readingsOfCell, readingsOfText } from './text-readings.ts';
-import type { KeyedRow, KeyedTable } from './row-keys.ts';
+import { copiedKey, type KeyedRow, type KeyedTable } from './row-keys.ts';
+import type { FileBases } from './changes/export-base.ts';
+import type { NormalizedName } from './tally.ts';
 import { cellToText } from '../../shared/fields/cell.ts';
 import { t } from '../../shared/messages/sheets.ts';
 import type { PhraseValue } from '../../contract/phrase.ts';
@@ -19,25 +22,18 @@ import type { PhraseValue } from '../../contract/phrase.ts';
 const NAMES_LISTED_MAX = 3;
 /** One extra key shows that the list is incomplete. */
 const NAMES_MAX = NAMES_LISTED_MAX + 1;
-/** An exported file has about as many rows as its bucket has records. */
-const SCANNED_KEYS_PER_ROW = 10;
-/** A bucket of up to this many keys is scanned however few rows the file has. */
-const SCANNED_KEYS_MIN = 5_000;
-
-export type NormalizedName = NonNullable<SheetReport['respelled']>[number];
 
 interface ScanOptions {
   readonly bucket: string;
   readonly acceptsStale: boolean;
-  /** The search gives up, without matches, if the bucket has more keys than this. */
-  readonly scannedKeysMax?: number;
+  readonly exported: FileBases | undefined;
 }
 
 /** Finds the rows that may match records with other keys. It lists the bucket only if a name could be reformatted. */
 export async function normalizedNames(
   engine: Engine,
   { rows }: KeyedTable,
-  { bucket, acceptsStale, scannedKeysMax = Number.POSITIVE_INFINITY }: ScanOptions,
+  { bucket, acceptsStale, exported }: ScanOptions,
 ): Promise<readonly NormalizedName[]> {
   const candidates: { readonly row: KeyedRow; readonly name: string; readonly readings: readonly string[] }[] = [];
   const giveWay = createYielder();
@@ -53,6 +49,8 @@ export async function normalizedNames(
   const named = new Set(rows.map((row) => (typeof row.key === 'string' ? row.key : nameIn(row))));
   const existing = new Set<string>();
   const others = new Map<string, string[]>();
+  /** The keys that no row names, by the row that has their base. */
+  const unnamedByRow = new Map<number, string>();
   for await (const page of listIndexPages(engine, {
     bucket,
     withDeleted: false,
@@ -61,28 +59,20 @@ export async function normalizedNames(
   }))
     for (const { key } of page) {
       existing.add(key);
-      if (existing.size > scannedKeysMax) return [];
-      if (!named.has(key)) for (const reading of readingsOfText(key)) addTo(others, reading, key);
+      if (named.has(key)) continue;
+      for (const reading of readingsOfText(key)) addTo(others, reading, key);
+      const row = exported?.rowOfKey({ bucket, key });
+      if (row !== undefined) unnamedByRow.set(row, key);
     }
-  return candidates.flatMap(({ row, name, readings }) => {
+  return candidates.flatMap(({ row: { number: row }, name, readings }): NormalizedName | [] => {
+    const own = unnamedByRow.get(row);
+    if (own !== undefined && readingsOfText(own).some((reading) => readings.includes(reading)))
+      return { row, name, keys: [own], isProven: true };
     const keys = existing.has(name)
       ? []
       : [...new Set(readings.flatMap((reading) => others.get(reading) ?? []))].slice(0, NAMES_MAX);
-    return keys.length === 0 ? [] : [{ row: row.number, name, keys }];
+    return keys.length === 0 ? [] : { row, name, keys };
   });
-}
-
-/**
- * Like `normalizedNames`, but with a bounded search, so that a small import into a large bucket does not wait for a
- * full listing. The result is only reported.
- */
-export async function normalizedNamesForReport(
-  engine: Engine,
-  table: KeyedTable,
-  bucket: string,
-): Promise<readonly NormalizedName[]> {
-  const scannedKeysMax = Math.max(SCANNED_KEYS_MIN, SCANNED_KEYS_PER_ROW * table.rows.length);
-  return normalizedNames(engine, table, { bucket, acceptsStale: true, scannedKeysMax }).catch(() => []);
 }
 
 /** Caps each list, because thousands of article numbers may round to the same value. */
@@ -92,19 +82,41 @@ function addTo(others: Map<string, string[]>, reading: string, key: string): voi
   else if (keys.length < NAMES_MAX) keys.push(key);
 }
 
+interface Choice {
+  /** Whether rows without a proof are matched, or become new records. */
+  readonly findsRespelled?: boolean;
+  readonly withPhrases?: boolean;
+}
+
 /**
  * Gives each matched row its record's key. A row fails if it matches several records, or shares its match with another
  * row.
  */
-export function withMatchedKeys(table: KeyedTable, respelled: readonly NormalizedName[]): KeyedTable {
-  const found = new Map(respelled.map((one) => [one.row, one.keys]));
+export function withMatchedKeys(
+  table: KeyedTable,
+  respelled: readonly NormalizedName[],
+  { findsRespelled, withPhrases }: Choice,
+): KeyedTable {
+  const found = new Map(respelled.map((one) => [one.row, one]));
   const rowsOf = new Map<string, number>();
   for (const { keys } of respelled) for (const key of keys) rowsOf.set(key, (rowsOf.get(key) ?? 0) + 1);
+  /** The keys that a proven row has left to a later row with the same name. */
+  const freed = new Set<unknown>();
   const rows = table.rows.map((row): KeyedRow => {
-    const [key, ...others] = found.get(row.number) ?? [];
-    if (key === undefined || row.key instanceof ApiError) return row;
-    const isSure = others.length === 0 && rowsOf.get(key) === 1;
-    return isSure ? { ...row, key, isNormalized: true } : { ...row, key: ambiguousName(nameIn(row), [key, ...others]) };
+    const { keys: [key, ...others] = [], isProven } = found.get(row.number) ?? {};
+    const copied = copiedKey(row);
+    if (key === undefined) return copied !== undefined && freed.delete(copied) ? { ...row, key: copied } : row;
+    if (isProven === true) {
+      freed.add(row.key);
+      const { isNumbered: _, ...proven } = row;
+      return { ...proven, key, isNormalized: true };
+    }
+    if (findsRespelled === false || row.key instanceof ApiError) return row;
+    const name = nameIn(row);
+    if (others.length > 0 || rowsOf.get(key) !== 1) return { ...row, key: ambiguousName(name, [key, ...others]) };
+    if (findsRespelled === true) return { ...row, key, isNormalized: true };
+    const phrase = t.phrase(withPhrases === true ? 'nameRespelled' : 'nameRespelledOption', { name, key });
+    return { ...row, key: new ApiError('BAD_REQUEST', phrase) };
   });
   return { ...table, rows };
 }

@@ -8,7 +8,7 @@ import { toKey } from '../../base/formats/names.ts';
 import { isEmpty, cellToText, type Cell } from '../../shared/fields/cell.ts';
 import { plainTitle } from '../../shared/meaning/rows.ts';
 import type { Phrase } from '../../contract/phrase.ts';
-import type { AmbiguousColumn } from '../../contract/exchange/sheet-report.ts';
+import type { AmbiguousColumn, CellConflict } from '../../contract/exchange/sheet-report.ts';
 import { keyOfCode } from './key-codes.ts';
 import type { RowMatch } from './tally.ts';
 import { KEY_COLUMN, type TableRow } from './sheet.ts';
@@ -44,6 +44,8 @@ export interface KeyedRow extends TableRow {
   readonly match?: RowMatch;
   /** The row's new title may be a spreadsheet's conversion of the exported one. */
   readonly ambiguousTitle?: AmbiguousColumn;
+  /** The row has a new title, and its record has got another one since the export. */
+  readonly titleConflict?: CellConflict;
 }
 
 export interface KeyedTable {

@@ -89,7 +89,7 @@ type SheetPorts = Pick<UndoPorts, 'engine'> & { readonly rows?: RowCache };
 export function sheetImportKind(ports: UndoPorts & RenamePorts & Required<SheetPorts>): JobKind<SheetState> {
   return {
     name: 'sheet-import',
-    version: 6,
+    version: 7,
     schema: state,
     // The route has never refused an import because others were running.
     limits: { running: Number.POSITIVE_INFINITY },

@@ -18,14 +18,15 @@ export const sheetTally = v.object({
   written: v.number(),
   /** The written records that existed. */
   changed: v.optional(v.number(), 0),
-  /** The number of records in which a value is overwritten. `replaced` has the first ones. */
-  overwritten: v.optional(v.number(), 0),
   replaced: v.optional(v.array(reported<ReplacedRow>(ROW)), []),
   unchanged: v.number(),
   later: v.number(),
   /** The number of conflicting cells. `conflicts` has the first ones. */
   conflicted: v.optional(v.number(), 0),
   conflicts: v.optional(v.array(reported<CellConflict>(ROW)), []),
+  /** Likewise for the cells that a later import of their export has superseded. */
+  kept: v.optional(v.number(), 0),
+  keptCells: v.optional(v.array(reported<CellConflict>(ROW)), []),
   ambiguous: v.optional(v.array(reported<AmbiguousColumn>({ column: v.string() })), []),
   failed: v.number(),
   failures: v.array(reported<RowFailure>(ROW)),
@@ -35,6 +36,9 @@ export const sheetTally = v.object({
 
 export type SheetTally = v.InferOutput<typeof sheetTally>;
 
+/** A row whose name may be a reformatted key. If `isProven`, the file has the base of that record. */
+export type NormalizedName = NonNullable<SheetReport['respelled']>[number] & { readonly isProven?: true };
+
 /** The folder before the first write. The import's own writes must not change how it reads the remaining rows. */
 export const sheetBasis = v.object({
   declared: v.pipe(v.array(reported<ColumnSpec>({ field: v.string() })), v.readonly()),
@@ -42,7 +46,7 @@ export const sheetBasis = v.object({
   fields: v.optional(v.array(v.string())),
   keyFields: v.optional(v.pipe(v.array(v.string()), v.readonly()), []),
   numberFields: v.optional(v.pipe(v.array(v.string()), v.readonly()), []),
-  respelled: v.pipe(v.array(reported<NonNullable<SheetReport['respelled']>[number]>(ROW)), v.readonly()),
+  respelled: v.pipe(v.array(reported<NormalizedName>(ROW)), v.readonly()),
 });
 
 /** The decision of `row-matches.ts` about a row. */

@@ -94,10 +94,6 @@ export default {
     renamedLinksStale: 'Einige Links verwenden möglicherweise noch den alten Namen.',
     rowTitleTaken:
       'Eine andere Zeile hat den Titel „{ $title }“. Wählen Sie einen anderen Titel, oder benennen Sie zuerst die andere Zeile um.',
-    rowsReplaced: `{ $count ->
-      [one] Die Datei ersetzt Werte in der vorhandenen Zeile „{ $title }“. Mit asNew=true oder --as-new fügen Sie ihre Zeilen stattdessen hinzu.
-     *[other] Die Datei ersetzt Werte in { $count } vorhandenen Zeilen, etwa in „{ $title }“. Mit asNew=true oder --as-new fügen Sie ihre Zeilen stattdessen hinzu.
-    }`,
     keptAsText: '„{ $column }“ ist eine Zahlenspalte, aber „{ $cell }“ ist keine reine Zahl und bleibt Text.',
     textNotNumber: '„{ $column }“ wird in neuen Zeilen als Text importiert, weil „{ $cell }“ keine reine Zahl ist.',
     textNotDate:
@@ -130,10 +126,16 @@ export default {
       'Diese Zeile wird übersprungen, weil ihr Datensatz nicht mehr in diesem Team ist oder ein anderer seinen Schlüssel hat. Mit bringBack=true oder --bring-back importieren Sie sie.',
     rowDeleted:
       'Diese Zeile wird übersprungen, weil sie nach dem Export gelöscht oder verschoben wurde. Mit bringBack=true oder --bring-back importieren Sie sie.',
+    cellKept:
+      '„{ $column }“ bleibt bei „{ $stored }“, weil eine andere Kopie dieses Exports importiert wurde. Um „{ $cell }“ zu schreiben, exportieren Sie die Tabelle erneut und bearbeiten Sie diese Datei.',
     cellConflict:
-      'Konflikt in „{ $column }“: Die Datei enthält „{ $cell }“, und die Tabelle behält „{ $stored }“. Verwenden Sie onConflict oder --on-conflict mit keep oder overwrite.',
+      'Konflikt in „{ $column }“: Die Datei enthält „{ $cell }“, die Tabelle „{ $stored }“. Verwenden Sie onConflict oder --on-conflict mit keep oder overwrite.',
     noBase:
-      'Die Datei hält nicht fest, welche Zellen bearbeitet wurden, und kann daher neuere Werte überschreiben, etwa die von „{ $title }“. Exportieren Sie mit base=true oder --base, oder verwenden Sie onConflict oder --on-conflict mit keep oder overwrite.',
+      '„{ $column }“ enthält in der Tabelle „{ $stored }“, und die Datei zeigt nicht, dass „{ $cell }“ neuer ist. Verwenden Sie onConflict oder --on-conflict mit keep oder overwrite. Um importierte Werte zu aktualisieren, nennen Sie die Schlüsselspalte mit key oder --key. Mit asNew=true oder --as-new fügen Sie die Zeilen hinzu. Einen Export zum Bearbeiten erstellen Sie mit base=true oder --base.',
+    notImportedValue:
+      '„{ $column }“ enthält in der Tabelle „{ $stored }“, was neuer sein kann als „{ $cell }“ in der Datei. Verwenden Sie onConflict oder --on-conflict mit keep oder overwrite.',
+    changedInPreview:
+      '„{ $column }“ wurde nach der Vorschau in „{ $stored }“ geändert, und die Datei enthält „{ $cell }“. Importieren Sie die Datei erneut, um einen Wert zu wählen.',
     readAsNumber:
       '„{ $column }“ wird als Zahl gelesen, aus „{ $cell }“ wird also { $number }. keepText=true oder --keep-text behält den Text.',
     unitKept:
@@ -145,8 +147,6 @@ export default {
     zeroDropped: '„{ $cell }“ in „{ $column }“ wird ohne führende Null als { $number } importiert.',
     readAsChoice:
       '„{ $cell }“ in „{ $column }“ wird der Option „{ $choice }“ zugeordnet. Ist etwas anderes gemeint, fügen Sie zuerst die Option „{ $cell }“ hinzu.',
-    countKept:
-      '„{ $column }“ bleibt bei { $stored }, weil { $cell } in der Datei einem früheren Bestand entspricht. Wurde { $cell } neu gezählt, tragen Sie die Zahl in der Tabelle ein.',
     separatorAmbiguous: 'Diese Datei verwendet möglicherweise ein anderes Trennzeichen. Prüfen Sie die Spalten.',
     mayBeHeadings: 'Diese Zeile sieht nach Überschriften aus, wird aber als Datenzeile importiert.',
     secondList:
@@ -171,6 +171,9 @@ export default {
       'Mehrere Zeilen beginnen mit demselben Wert, daher kann „{ $key }“ eine andere Zeile sein. Fügen Sie die Zeilen als neue Zeilen hinzu, oder wählen Sie eine Spalte mit eindeutigen Namen.',
     ambiguousNameOption:
       'Mehrere Zeilen beginnen mit demselben Wert, daher kann „{ $key }“ ein anderer Datensatz sein. Mit asNew=true oder --as-new fügen Sie die Zeilen hinzu. Um Datensätze zu ändern, geben Sie mit key oder --key eine eindeutige Spalte an.',
+    nameRespelled: '„{ $name }“ ist möglicherweise die Zeile „{ $key }“, von einer Tabellenkalkulation umformatiert.',
+    nameRespelledOption:
+      '„{ $name }“ ist möglicherweise der Datensatz „{ $key }“, von einer Tabellenkalkulation umformatiert. Mit respelled=true oder --respelled aktualisieren Sie ihn, mit respelled=false oder --no-respelled fügen Sie einen neuen hinzu.',
     nameMatchesSome:
       '„{ $name }“ kann die Zeile { $records } sein, weil Tabellenkalkulationen solche Namen umformatieren. Speichern Sie die Datei als XLSX, oder geben Sie den vollständigen Namen ein.',
     nameMatchesMany:

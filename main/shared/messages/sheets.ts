@@ -77,10 +77,6 @@ export const t = translator('sheets', {
   } Use editedTexts or --edited-texts with keep or overwrite.`,
   renamedLinksStale: 'Some links may still use the old name.',
   rowTitleTaken: 'Another row has the title "{ $title }". Choose a different title, or rename that row first.',
-  rowsReplaced: `{ $count ->
-    [one] The file replaces values in the existing row "{ $title }". To add its rows instead, use asNew=true or --as-new.
-   *[other] The file replaces values in { $count } existing rows, such as "{ $title }". To add its rows instead, use asNew=true or --as-new.
-  }`,
   keptAsText: '"{ $column }" is a number column, but "{ $cell }" isn’t a plain number, so it’s imported as text.',
   textNotNumber: '"{ $column }" is imported as text in new rows because "{ $cell }" isn’t a plain number.',
   textNotDate:
@@ -110,10 +106,16 @@ export const t = translator('sheets', {
     'This row is skipped because its record is no longer in this team, or another record has its key. Use bringBack=true or --bring-back to import it.',
   rowDeleted:
     'This row is skipped because it was deleted or moved after the export. Use bringBack=true or --bring-back to import it.',
+  cellKept:
+    '"{ $column }" stays at "{ $stored }", because another copy of this export was imported. To write "{ $cell }", export the table again and edit that file.',
   cellConflict:
-    '"{ $column }" has a conflict: the file has "{ $cell }", and the table keeps "{ $stored }". Use onConflict or --on-conflict with keep or overwrite.',
+    '"{ $column }" has a conflict: the file has "{ $cell }", and the table has "{ $stored }". Use onConflict or --on-conflict with keep or overwrite.',
   noBase:
-    'The file does not record which cells were edited, so it may overwrite newer values, such as those of "{ $title }". Export with base=true or --base, or use onConflict or --on-conflict with keep or overwrite.',
+    '"{ $column }" has "{ $stored }" in the table, and the file doesn’t show that "{ $cell }" is newer. Use onConflict or --on-conflict with keep or overwrite. To update imported values, name the key column with key or --key. To add the rows, use asNew=true or --as-new. To edit an export, make it with base=true or --base.',
+  notImportedValue:
+    '"{ $column }" has "{ $stored }" in the table, which may be newer than "{ $cell }" in the file. Use onConflict or --on-conflict with keep or overwrite.',
+  changedInPreview:
+    '"{ $column }" was changed to "{ $stored }" after the preview, and the file has "{ $cell }". Import the file again to choose a value.',
   readAsNumber:
     '"{ $column }" is read as numbers, so "{ $cell }" becomes { $number }. Use keepText=true or --keep-text to keep the text.',
   unitKept: '"{ $column }" has both { $other } and { $unit }, so new values such as "{ $cell }" are imported as text.',
@@ -124,8 +126,6 @@ export const t = translator('sheets', {
   zeroDropped: '"{ $cell }" in "{ $column }" is imported as { $number }, without its leading zero.',
   readAsChoice:
     '"{ $cell }" in "{ $column }" is matched to the choice "{ $choice }". To keep them separate, add "{ $cell }" as a choice first.',
-  countKept:
-    '"{ $column }" stays at { $stored } because { $cell } in the file matches an earlier count. If { $cell } is a new count, enter it in the table.',
   separatorAmbiguous: 'This file may use a different separator. Check the columns.',
   mayBeHeadings: 'This row looks like a header row but is imported as data.',
   secondList:
@@ -149,6 +149,9 @@ export const t = translator('sheets', {
     'Several rows start with the same value, so "{ $key }" may be a different row. Add these as new rows, or choose a column with unique names.',
   ambiguousNameOption:
     'Several rows start with the same value, so "{ $key }" may be a different record. To add the rows, use asNew=true or --as-new. To update records, specify a unique column with key or --key.',
+  nameRespelled: '"{ $name }" may be the row "{ $key }", reformatted by a spreadsheet app.',
+  nameRespelledOption:
+    '"{ $name }" may be the record "{ $key }", reformatted by a spreadsheet app. To update that record, use respelled=true or --respelled. To add a new one, use respelled=false or --no-respelled.',
   nameMatchesSome:
     '"{ $name }" may be the row { $records }, reformatted by a spreadsheet app. Save the file as XLSX, or enter the full name.',
   nameMatchesMany:

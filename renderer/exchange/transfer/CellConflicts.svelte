@@ -13,15 +13,19 @@
   const { onConflict, exceptCells = [] } = $derived(sheet.answers);
   const isSame = (a: SheetCell, b: SheetCell): boolean => a.row === b.row && a.column === b.column;
 
-  function choiceFor(cell: SheetCell): typeof onConflict {
+  function choiceFor(cell: CellConflict): typeof onConflict {
+    if (!sheet.isAnswered(cell)) return undefined;
     if (!exceptCells.some((other) => isSame(cell, other))) return onConflict;
     return onConflict === 'keep' ? 'overwrite' : 'keep';
   }
 
   function choose({ row, column }: SheetCell, choice: NonNullable<typeof onConflict>): void {
     const forAll = onConflict ?? 'keep';
-    const others = exceptCells.filter((other) => !isSame({ row, column }, other));
-    void sheet.answer({ onConflict: forAll, exceptCells: choice === forAll ? others : [...others, { row, column }] });
+    // The other unanswered cells keep the table's values.
+    const others = conflicts
+      .filter((other) => !isSame({ row, column }, other) && (choiceFor(other) ?? 'keep') !== forAll)
+      .map((other) => ({ row: other.row, column: other.column }));
+    void sheet.answerConflicts(forAll, choice === forAll ? others : [...others, { row, column }]);
   }
 </script>
 
@@ -40,9 +44,10 @@
     ['keep', t('keepTableValues')],
     ['overwrite', t('useFileValues')],
   ] as const}
-  chosen={exceptCells.length === 0 ? onConflict : undefined}
-  onChoose={(choice) => void sheet.answer({ onConflict: choice, exceptCells: [] })}
+  chosen={exceptCells.length === 0 && !sheet.hasNewConflicts ? onConflict : undefined}
+  onChoose={(choice) => void sheet.answerConflicts(choice)}
 >
+  {#if onConflict !== undefined && sheet.hasNewConflicts}<p role="alert">{t('newConflicts')}</p>{/if}
   <PreviewTable
     label={t('conflictingValues')}
     testid="sheet-conflicts"

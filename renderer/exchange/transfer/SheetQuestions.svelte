@@ -5,6 +5,7 @@
   import AmbiguousCells from './AmbiguousCells.svelte';
   import CellConflicts from './CellConflicts.svelte';
   import CurrencyQuestions from './CurrencyQuestions.svelte';
+  import KeptCells from './KeptCells.svelte';
   import ReplacedValues from './ReplacedValues.svelte';
   import SheetQuestion from './SheetQuestion.svelte';
   import { t } from './messages.ts';
@@ -68,6 +69,9 @@
 {#if preview?.conflicts !== undefined}
   <CellConflicts {sheet} conflicts={preview.conflicts} count={preview.conflicted ?? 0} />
 {/if}
+{#if preview?.keptCells !== undefined}
+  <KeptCells {sheet} cells={preview.keptCells} count={preview.kept ?? 0} />
+{/if}
 {#if changed > 0 || preview?.conflicts !== undefined || sheet.hasAmbiguousRows || answers.asNew !== undefined}
   <SheetQuestion
     text={t('existingRows')}
@@ -92,20 +96,18 @@
   {#if preview?.respelled !== undefined}
     {const [first] = $derived(preview.respelled)}
     <div data-testid="sheet-respelled">
-      <p>
-        {t('namesNormalized', {
+      <SheetQuestion
+        text={t('namesNormalized', {
           name: visible(withoutKeyMarks(first?.name ?? '')),
           key: visible(withoutKeyMarks(first?.keys[0] ?? '')),
         })}
-      </p>
-      <label>
-        <input
-          type="checkbox"
-          checked={answers.respelled}
-          onchange={({ currentTarget }) => void sheet.answer({ respelled: currentTarget.checked })}
-        />
-        {t('matchNormalized')}
-      </label>
+        options={[
+          [true, t('matchNormalized')],
+          [false, t('addNormalized')],
+        ]}
+        chosen={answers.respelled}
+        onChoose={(respelled) => void sheet.answer({ respelled })}
+      />
     </div>
   {/if}
   {#if later > 0 || answers.overwrites !== undefined}

@@ -208,6 +208,12 @@ export default {
        [one] 1 Wert weicht von der Tabelle ab. Die Datei zeigt nicht, ob er bearbeitet wurde oder veraltet ist. Welche Version soll gelten?
       *[other] { $count } Werte weichen von der Tabelle ab. Die Datei zeigt nicht, welche bearbeitet wurden und welche veraltet sind. Welche Versionen sollen gelten?
     }`,
+    newConflicts: 'Seit Ihrer Antwort gibt es neue Konflikte. Wählen Sie jeweils eine Version.',
+    keptCells: `{ $count ->
+       [one] Ein anderer Import dieses Exports hat 1 Wert geändert. Er bleibt erhalten, sofern Sie nicht den Wert der Datei auswählen.
+      *[other] Ein anderer Import dieses Exports hat { $count } Werte geändert. Sie bleiben erhalten, sofern Sie nicht die Werte der Datei auswählen.
+    }`,
+    keptValues: 'Werte, die erhalten bleiben',
     keepTableValues: 'Werte der Tabelle behalten',
     useFileValues: 'Werte der Datei übernehmen',
     conflictingValues: 'Werte mit Konflikten',
@@ -261,6 +267,7 @@ export default {
     namesNormalized:
       'Ihre Tabellenkalkulation hat möglicherweise Zeilennamen umformatiert, etwa { $key } zu { $name }.',
     matchNormalized: 'Den vorhandenen Zeilen zuordnen',
+    addNormalized: 'Diese als neue Zeilen hinzufügen',
     changedSince: `{ $count ->
       [one] 1 Zeile wurde nach dem Speichern dieser Datei geändert oder gelöscht. Diese Änderung bleibt erhalten.
      *[other] { $count } Zeilen wurden nach dem Speichern dieser Datei geändert oder gelöscht. Diese Änderungen bleiben erhalten.

@@ -205,6 +205,12 @@ export const t = translator('transfer', {
      [one] 1 value differs from the table. The file doesn’t show whether it was edited or is out of date. Which version do you want?
     *[other] { $count } values differ from the table. The file doesn’t show which were edited and which are out of date. Which versions do you want?
   }`,
+  newConflicts: 'There are new conflicts since you answered. Choose a version for each.',
+  keptCells: `{ $count ->
+     [one] Another import of this export changed 1 value. It will be kept unless you select the file’s value.
+    *[other] Another import of this export changed { $count } values. They will be kept unless you select the file’s values.
+  }`,
+  keptValues: 'Values that will be kept',
   keepTableValues: 'Keep the table’s values',
   useFileValues: 'Use the file’s values',
   conflictingValues: 'Conflicting values',
@@ -257,6 +263,7 @@ export const t = translator('transfer', {
   space: 'Space',
   namesNormalized: 'Your spreadsheet app may have reformatted some row names, such as { $key } to { $name }.',
   matchNormalized: 'Match these to existing rows',
+  addNormalized: 'Add these as new rows',
   changedSince: `{ $count ->
     [one] 1 row was changed or deleted after this file was saved. That change will be kept.
    *[other] { $count } rows were changed or deleted after this file was saved. Those changes will be kept.

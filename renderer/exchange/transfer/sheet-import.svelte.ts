@@ -11,6 +11,12 @@ import type {
   SheetColumnPreview,
   SheetReport,
 } from '../../../main/contract/index.ts';
+import type {
+  CellConflict,
+  ConflictChoice,
+  SheetCell,
+  PreviewedCell,
+} from '../../../main/contract/exchange/sheet-report.ts';
 import { charsetChoices, type CharsetChoice } from '../../client/charsets.ts';
 import { errorText } from '../../client/error-text.ts';
 import { transferErrorOf, type TransferError } from '../../client/transfer-text.ts';
@@ -29,14 +35,20 @@ type Source = Pick<Params<'openSheetImport'>, 'sheet' | 'headerRow' | 'headings'
 type ColumnAnswers = Pick<SheetColumnChoice, 'decimalMark' | 'currency' | 'editedNumbers' | 'editedTexts'>;
 type Answers = Pick<
   Params<'openSheetImport'>,
-  'asNew' | 'overwrites' | 'onConflict' | 'exceptCells' | 'respelled' | 'totalRow' | 'quotedRows'
+  'asNew' | 'overwrites' | 'onConflict' | 'exceptCells' | 'tickedCells' | 'respelled' | 'totalRow' | 'quotedRows'
 >;
+
+/** The conflicts that the preview listed when the user answered, and the number of all. */
+interface Answered {
+  readonly cells: readonly PreviewedCell[];
+  readonly count: number;
+}
 
 const PIECE_BYTES = 512 * 1024;
 /** The largest file that the member accepts. */
 const TEXT_BYTES_MAX = 32 * 1024 * 1024;
 
-const DEFAULT_ANSWERS: Answers = { respelled: true };
+const NO_CONFLICTS: Answered = { cells: [], count: 0 };
 /** The preview shows these warnings as questions. */
 const QUESTION_CODES: ReadonlySet<string> = new Set(['TOTAL_ROW', 'QUOTED_ROW']);
 /** The failures of rows that may mean several records. */
@@ -71,7 +83,8 @@ export class SheetImport {
   /** The key column. If empty, each row's first cell is its key. */
   key = $state('');
   /** The user's answers to the preview's questions. */
-  answers = $state.raw(DEFAULT_ANSWERS);
+  answers = $state.raw<Answers>({});
+  #answered = $state.raw(NO_CONFLICTS);
   /** The sheets of the workbook that have a value; empty for a text file. */
   sheets = $state.raw<readonly string[]>([]);
   /** The sheet that was read. */
@@ -118,10 +131,15 @@ export class SheetImport {
   readonly hasAmbiguousRows = $derived(
     this.preview?.failures.some(({ phrase }) => AMBIGUOUS_ROW_PHRASES.has(phrase?.id)) === true,
   );
+  /** Some conflicts have appeared or changed since the user answered. */
+  readonly hasNewConflicts = $derived.by(() => {
+    const { conflicts = [], conflicted = 0 } = this.preview ?? {};
+    return conflicted > this.#answered.count || conflicts.some((cell) => !this.isAnswered(cell));
+  });
   /** The import waits until the user has decided the cells that are ambiguous or conflict with the table. */
   readonly hasOpenQuestions = $derived.by(() => {
-    const { conflicts, ambiguous = [] } = this.preview ?? {};
-    if (conflicts !== undefined && this.answers.onConflict === undefined) return true;
+    const { respelled, ambiguous = [] } = this.preview ?? {};
+    if (this.hasNewConflicts || (respelled !== undefined && this.answers.respelled === undefined)) return true;
     if (this.preview?.warnings.some(({ code }) => code === 'AMBIGUOUS_CURRENCY') === true) return true;
     return ambiguous.some(
       ({ column, kind }) =>
@@ -157,7 +175,8 @@ export class SheetImport {
     this.columns = [];
     this.rows = 0;
     this.charsets = [];
-    this.answers = DEFAULT_ANSWERS;
+    this.answers = {};
+    this.#answered = NO_CONFLICTS;
     this.#isSeparatorChosen = false;
     this.#source = {};
     this.sheets = [];
@@ -193,6 +212,26 @@ export class SheetImport {
     await this.checkAgain();
   }
 
+  /** Decides the conflicts of the current preview, and no others. */
+  async answerConflicts(onConflict: ConflictChoice, exceptCells: readonly SheetCell[] = []): Promise<void> {
+    const { conflicts = [], conflicted: count = 0 } = this.preview ?? {};
+    this.#answered = { cells: conflicts.map(toPreviewedCell), count };
+    await this.answer({ onConflict, exceptCells });
+  }
+
+  isAnswered(cell: CellConflict): boolean {
+    return this.#answered.cells.some((one) => isSameShown(one, cell));
+  }
+
+  async tick(cell: CellConflict, isTicked: boolean): Promise<void> {
+    const others = this.answers.tickedCells?.filter((one) => !isSameShown(one, cell)) ?? [];
+    await this.answer({ tickedCells: isTicked ? [...others, toPreviewedCell(cell)] : others });
+  }
+
+  isTicked(cell: CellConflict): boolean {
+    return this.answers.tickedCells?.some((one) => isSameShown(one, cell)) === true;
+  }
+
   async chooseSeparator(separator: string): Promise<void> {
     this.separator = separator;
     this.#isSeparatorChosen = true;
@@ -201,7 +240,7 @@ export class SheetImport {
 
   async chooseSheet(sheet: string): Promise<void> {
     this.sheet = sheet;
-    this.answers = DEFAULT_ANSWERS;
+    this.answers = {};
     await this.#chooseSource({ sheet });
   }
 
@@ -218,7 +257,8 @@ export class SheetImport {
   /** Changing how the file is read changes its columns, so this also resets the choices of columns and cells. */
   async #chooseSource(source: Source): Promise<void> {
     this.#source = source;
-    this.answers = { ...this.answers, exceptCells: [] };
+    this.answers = { ...this.answers, exceptCells: [], tickedCells: [] };
+    this.#answered = NO_CONFLICTS;
     this.key = '';
     this.choices = new Map();
     this.columnAnswers = new Map();
@@ -228,9 +268,23 @@ export class SheetImport {
   /** Returns `null` unless the import ran to completion. */
   async importNow(): Promise<{ readonly folder: string; readonly job: Job } | null> {
     const isPreviewed = this.report !== null && this.folder === this.#sentFolder;
-    if ((!isPreviewed && !(await this.#onlyAdds())) || this.hasOpenQuestions) return null;
+    if (!(await (isPreviewed ? this.#isPreviewCurrent() : this.#onlyAdds())) || this.hasOpenQuestions) return null;
     const job = await this.#send('importing');
     return job && { folder: this.bucket, job };
+  }
+
+  /** Repeats a preview that involves existing values, since teammates may have changed them. That can reset a tick. */
+  async #isPreviewCurrent(): Promise<boolean> {
+    if (this.report?.changed === 0 && this.report.conflicts === undefined) return true;
+    const ticks = this.answers.tickedCells?.length;
+    return (await this.#send('preview')) !== null && this.answers.tickedCells?.length === ticks;
+  }
+
+  #showPreview(report: SheetReport | null): void {
+    this.preview = report;
+    if (report === null || this.answers.tickedCells === undefined) return;
+    const tickedCells = report.keptCells?.filter((cell) => this.isTicked(cell)).map(toPreviewedCell) ?? [];
+    this.answers = { ...this.answers, tickedCells };
   }
 
   /** Runs a preview. Returns false if the user must read it, because rows are ambiguous, or would change or expire. */
@@ -274,7 +328,7 @@ export class SheetImport {
       if (job.error !== undefined) throw new CallError(job.error.code, errorText(job.error));
       this.report = job.details.report ?? null;
       if (stage === 'importing') this.stage = job.state === 'done' ? 'done' : 'stopped';
-      else this.preview = this.report;
+      else this.#showPreview(this.report);
       return job.state === 'done' || job.state === 'preview' ? job : null;
     } catch (error) {
       if (run !== this.#run) return null;
@@ -307,8 +361,10 @@ export class SheetImport {
       dryRun,
       columns,
       // Until the user has answered, the preview counts only the values without a conflict.
-      ...(dryRun && { onConflict: 'keep' }),
+      ...(dryRun && { onConflict: 'keep', respelled: true }),
       ...this.answers,
+      // An answer about more conflicts than the preview lists covers the unlisted ones too.
+      ...(!dryRun && this.#answered.count === this.#answered.cells.length && { answeredCells: this.#answered.cells }),
       ...(this.#isSeparatorChosen && { separator: this.separator }),
       ...this.#source,
       ...key,
@@ -338,6 +394,14 @@ export class SheetImport {
     this.sheets = sheets;
     this.headerRow = headerRow;
   }
+}
+
+function toPreviewedCell({ row, column, fingerprint = '' }: CellConflict): PreviewedCell {
+  return { row, column, fingerprint };
+}
+
+function isSameShown(shown: PreviewedCell, { row, column, fingerprint }: CellConflict): boolean {
+  return shown.row === row && shown.column === column && shown.fingerprint === fingerprint;
 }
 
 /** Derives a folder name: "Inventory 2026.xlsx" becomes "Inventory 2026". */

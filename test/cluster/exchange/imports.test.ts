@@ -97,7 +97,7 @@ test('the command chooses the layout of a sheet, and lists what it would replace
     ringleaf('import', join(folder, name), '--bucket', 'parts', ...options).ended;
   const first = await take('first.csv', '--separator', '^', '--quoted-rows', 'split', '--total-row', 'skip', '--json');
   assert.partialDeepStrictEqual(JSON.parse(first.out), { added: 2, warned: 0, leftOut: { totalRow: 4 } });
-  const { out } = await take('second.csv', '--dry-run');
+  const { out } = await take('second.csv', '--key', 'Part', '--dry-run');
   assert.match(out, /new records: 1, changed records: 1\nrow 2 would replace Cost of Fuse: "2" -> "4"\n/);
   assert.equal(JSON.parse((await take('second.csv', '--as-new', '--json')).out).added, 2);
 });

@@ -348,12 +348,13 @@ test('the preview says which names a spreadsheet has changed', TIMEOUT, async ()
         .querySelector('main')
         ?.dispatchEvent(new DragEvent(type, { dataTransfer: data, bubbles: true, cancelable: true }));
   });
+  await page.getByRole('radio', { name: 'Use the file’s values' }).check();
   await page.getByTestId('sheet-outcome').getByText('1 new row · 1 row will change').waitFor();
   await page.getByTestId('sheet-respelled').getByText('such as 007 to 7').waitFor();
   await page.getByTestId('sheet-warnings').getByText('Row 4: An unclosed quotation mark').waitFor();
   await screenshotThemes(page, 'spreadsheet-warnings');
   await assertAccessible(page, 'spreadsheet with other names');
-  await page.getByTestId('sheet-respelled').getByRole('checkbox').uncheck();
+  await page.getByRole('radio', { name: 'Add these as new rows' }).check();
   await page.getByTestId('sheet-outcome').getByText('3 new rows').waitFor();
   await close(opened);
 });

@@ -1,32 +1,34 @@
 /**
- * Decides which cells of a row are written, because the record may have changed since the file was made.
+ * Decides which cells of a row are written. A cell never replaces a value that the file's author may not have seen.
  *
- *     cell in the file    field of the record    result
- *     edited              unchanged              written
- *     unedited            changed                outdated: the record keeps its value
- *     edited              changed                a conflict, which the user decides
+ * With the base of an export. A file cannot show whether it corrects an earlier import of the export or is another copy:
  *
- * The export's base tells the cases apart. Without one, each value that an export would replace in an edited record is
- * treated as a conflict.
+ *     cell in the file                           field of the record    result
+ *     as exported, or as such an import wrote    any                    the record keeps its value
+ *     edited, and such an import wrote it        any                    a conflict
+ *     edited otherwise                           as exported            written
+ *                                                changed                a conflict
+ *
+ * Without one:
+ *
+ *     as in the row's last import                any                    the record keeps its value
+ *     otherwise                                  never filled           written
+ *                                                as an import wrote     written if the key column is named
+ *                                                any other              a conflict
  */
-import type { ReadSibling } from '../../../../p2p/index.ts';
-import type { KeyName } from '../../../contract/index.ts';
-import { isCreation } from '../../../data/moves/identity.ts';
-import type { MovePorts } from '../../../data/moves/ports.ts';
 import { type Cell, isEmpty } from '../../../shared/fields/cell.ts';
+import { groupBy } from '../../../shared/group-by.ts';
 import { type Period, reversedByMerge } from '../../../shared/merge/periods.ts';
-import type { Hashes, ImportBases } from '../../import-bases/bases.ts';
-import type { ImportedRow } from '../imported-row.ts';
-import { changedRecord, differingColumns, storedCell, valueForColumn } from '../record-row.ts';
+import type { Hashes } from '../../import-bases/bases.ts';
+import type { FieldHashes } from '../../import-bases/field-hashes.ts';
+import { type ImportedRow, storedTexts } from '../imported-row.ts';
+import { changedRecord, differingColumns, valueForColumn } from '../record-row.ts';
 import { isFormulaError } from '../sheet.ts';
 import type { Column } from '../table.ts';
-import { earlierValues } from './earlier-values.ts';
 import type { RowBase } from './export-base.ts';
 
-/** A row and its live record. */
+/** A row and its record. */
 interface Pair {
-  readonly name: KeyName;
-  readonly version: ReadSibling;
   /** The record's JSON. */
   readonly before: string;
   readonly columns: readonly Column[];
@@ -36,57 +38,76 @@ interface Pair {
   /** The row's last import. */
   readonly base?: Hashes | undefined;
   readonly exported: RowBase | undefined;
-  /** The file has the key column or the ids of an export. */
-  readonly isExport: boolean;
+  /** The cells that each import of that export has written to the record, oldest first. */
+  readonly edits: readonly FieldHashes[];
 }
 
-interface Sources {
+interface Options {
   readonly keepsLater?: boolean | undefined;
-  readonly bases: Pick<ImportBases, 'isExport'>;
-  readonly ports: MovePorts;
+  readonly keyColumn?: string | undefined;
   readonly periods: readonly Period[];
 }
 
-interface Comparison {
+export interface Comparison {
+  /** The record has changed since. */
   readonly outdated: readonly Column[];
+  /** The latest import of the same export wrote another value. */
+  readonly superseded: readonly Column[];
   readonly conflicts: readonly Column[];
   /** Unedited and unchanged, although the cell's text differs from the record's. */
   readonly respelled: readonly Column[];
 }
 
-const ALL_WRITTEN: Comparison = { outdated: [], conflicts: [], respelled: [] };
+const ALL_WRITTEN: Comparison = { outdated: [], superseded: [], conflicts: [], respelled: [] };
 
-export async function compareRow(pair: Pair, sources: Sources): Promise<Comparison> {
-  const { name, version, before, columns, cells, exported, isExport } = pair;
-  const differing = sources.keepsLater === false ? [] : (differingColumns(before, columns, cells) ?? []);
+export function compareRow(pair: Pair, { keepsLater, keyColumn, periods }: Options): Comparison {
+  const { before, columns, cells, exported } = pair;
+  const differing = differingColumns(before, columns, cells) ?? [];
   if (differing.length === 0) return ALL_WRITTEN;
-  if (exported !== undefined) return compareWithBase(pair, differing, exported, sources.periods);
-  const outdated = await findOutdated(pair, differing, sources);
-  const replaces = (column: Column): boolean => !outdated.includes(column) && !isEmpty(storedCell(before, column));
-  const conflicts = isExport && !isCreation(name, version) ? differing.filter(replaces) : [];
-  return { outdated, conflicts, respelled: [] };
+  const comparison =
+    exported === undefined
+      ? compareWithLastImport(pair, differing, keyColumn !== undefined)
+      : compareWithBase(pair, differing, exported, periods);
+  return keepsLater === false ? { ...ALL_WRITTEN, superseded: comparison.superseded } : comparison;
 }
 
-/** Once a file is imported, that import is the base for the file's further edits. */
+function compareWithLastImport(pair: Pair, differing: readonly Column[], hasNamedKey: boolean): Comparison {
+  const { before, imported, base = {} } = pair;
+  const [since, stored] = [imported.sinceImport(base, before), storedTexts(before)];
+  const outdated: Column[] = [];
+  const conflicts: Column[] = [];
+  for (const column of differing) {
+    const { isRepeated, isIntact, isReread, wasFilled } = since(column);
+    const isUnfilled = !wasFilled && isEmpty(stored(column));
+    if (isRepeated && !isReread) outdated.push(column);
+    else if (!isRepeated && !isUnfilled && !(hasNamedKey && isIntact)) conflicts.push(column);
+  }
+  return { ...ALL_WRITTEN, outdated, conflicts };
+}
+
 function compareWithBase(
   pair: Pair,
   differing: readonly Column[],
   exported: RowBase,
   periods: readonly Period[],
 ): Comparison {
-  const { before, cells, imported, base } = pair;
-  const last = base !== undefined && imported.isFromExport(base, exported.exportId) ? base : {};
-  const isUnedited = (column: Column): boolean => exported.isUnedited(column, cells[column.index]);
-  const isChanged = (column: Column): boolean => exported.isChangedIn(before, column);
-  const mayBeMisread = (column: Column): boolean => exported.mayBeMisread(column, cells[column.index]);
-  const respelled = differing.filter((column) => isUnedited(column) && !isChanged(column));
-  const others = differing.filter((column) => !respelled.includes(column));
-  const repeated = imported.outdated(last, before, others);
-  const open = others.filter((column) => !repeated.includes(column) && !imported.isStored(last, before, column));
-  const outdated = [...repeated, ...open.filter(isUnedited)];
-  const conflicts = open.filter((column) => !isUnedited(column) && (isChanged(column) || mayBeMisread(column)));
-  const written = others.filter((column) => !outdated.includes(column) && !conflicts.includes(column));
-  return { outdated, conflicts: [...conflicts, ...findReversing(pair, written, exported, periods)], respelled };
+  const { before, cells, imported, edits } = pair;
+  const resultOf = (column: Column): keyof Comparison | 'written' => {
+    const cell = cells[column.index];
+    const [isUnedited, isChanged] = [exported.isUnedited(column, cell), exported.isChangedIn(before, column)];
+    if (isUnedited && !isChanged) return 'respelled';
+    const matches = imported.matchesEdits(edits, column);
+    if (isUnedited || matches.includes(true)) return matches.at(-1) === false ? 'superseded' : 'outdated';
+    return matches.length > 0 || isChanged || exported.mayBeMisread(column, cell) ? 'conflicts' : 'written';
+  };
+  const results = groupBy(differing, resultOf);
+  const columnsOf = (result: keyof Comparison | 'written'): readonly Column[] => results.get(result) ?? [];
+  return {
+    outdated: columnsOf('outdated'),
+    superseded: columnsOf('superseded'),
+    conflicts: [...columnsOf('conflicts'), ...findReversing(pair, columnsOf('written'), exported, periods)],
+    respelled: columnsOf('respelled'),
+  };
 }
 
 /** The columns of `written` that would put an end before its start, although neither the file nor the record does. */
@@ -112,15 +133,4 @@ function findReversing(
   // A column that keeps its value can reverse another period to which it belongs.
   const rest = written.filter((column) => !reversing.includes(column));
   return [...new Set(reversing), ...findReversing(pair, rest, exported, periods)];
-}
-
-async function findOutdated(
-  { name, before, columns, cells, imported, base }: Pair,
-  differing: readonly Column[],
-  { keepsLater, bases, ports }: Sources,
-): Promise<readonly Column[]> {
-  const known = base ? imported.outdated(base, before, differing) : [];
-  // Only the history shows that an export, or a row that was never imported, is older than an edit.
-  if (keepsLater !== true || (base !== undefined && !bases.isExport)) return known;
-  return [...new Set([...known, ...(await earlierValues(ports, name, before, columns, cells))])];
 }

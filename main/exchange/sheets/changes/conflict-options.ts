@@ -1,6 +1,7 @@
 /** The options that decide the conflicts between a file's cells and the records. See `compare-row.ts`. */
 import * as v from 'valibot';
 import { list, optional, text } from '../../../base/formats/schemas.ts';
+import { HASH_CHARS } from '../../import-bases/field-hashes.ts';
 import { CELL_CHARS_MAX } from '../sheet.ts';
 
 export const CONFLICT_CHOICES = ['keep', 'overwrite'] as const;
@@ -15,7 +16,12 @@ export const EDITED_CELL_OPTIONS = {
   editedTexts: optional(v.picklist(CONFLICT_CHOICES, 'keep or overwrite')),
 };
 
+const CELL = { row: v.number(), column: text(CELL_CHARS_MAX) };
+const shownCells = optional(list(v.strictObject({ ...CELL, fingerprint: text(HASH_CHARS) }), CONFLICTS_MAX));
+
 export const CONFLICT_OPTIONS = {
   onConflict: optional(v.picklist(CONFLICT_CHOICES, 'keep or overwrite')),
-  exceptCells: optional(list(v.strictObject({ row: v.number(), column: text(CELL_CHARS_MAX) }), CONFLICTS_MAX)),
+  exceptCells: optional(list(v.strictObject(CELL), CONFLICTS_MAX)),
+  answeredCells: shownCells,
+  tickedCells: shownCells,
 };

@@ -119,6 +119,7 @@ export class FileBases {
   readonly #byOrigin = new Map<string, Opened>();
   readonly #byName = new Map<string, Opened>();
   readonly #byRow = new Map<number, Opened>();
+  readonly #rowByName = new Map<string, number>();
   /** The `NAME` of each field that some base has. */
   readonly #fields = new Set<string>();
   /** The `LABELS` of each export that the file has rows of. */
@@ -130,6 +131,7 @@ export class FileBases {
     for (const entry of base.text.split('\0').slice(1)) this.#fields.add(entry.slice(0, NAME_CHARS));
     this.#byRow.set(row, newerOf(this.#byRow.get(row), base));
     this.#byName.set(name, newerOf(this.#byName.get(name), base));
+    if (!this.#rowByName.has(name)) this.#rowByName.set(name, row);
     if (origin !== NO_ORIGIN) this.#byOrigin.set(origin, newerOf(this.#byOrigin.get(origin), base));
   }
 
@@ -140,6 +142,11 @@ export class FileBases {
 
   isInRow(base: RowBase | undefined, row: number): boolean {
     return base !== undefined && this.#byRow.get(row)?.cell === base.cell;
+  }
+
+  /** The number of the first row that has the base of this key. */
+  rowOfKey({ bucket, key }: KeyName): number | undefined {
+    return this.#rowByName.get(fieldHash(bucket) + fieldHash(key));
   }
 
   /** Gives each column the field that had its heading as a label at the export, if that label has changed since. */

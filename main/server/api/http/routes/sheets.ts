@@ -88,7 +88,10 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
         description: 'The content decides how the body is read. Its `Content-Type` only names the charset of a text.',
         query: IMPORT_QUERY,
         parameters: {
-          key: { description: 'The heading of the column that holds the keys.' },
+          key: {
+            description:
+              'The heading of the column that holds the keys. Also lets a file without a base replace imported values that nobody has changed.',
+          },
           sheet: { description: 'The name of the workbook’s sheet.' },
           headerRow: { description: 'The number of the heading row, or 0 for none. Default: detected.' },
           separator: { description: 'The character between the cells of a text file, or `tab`. Default: detected.' },
@@ -100,12 +103,16 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
           titles: { description: 'Matches rows to records by title, and reads cells as the window reads typed text.' },
           asNew: { description: 'Adds every row as a new record, and replaces nothing.' },
           defaults: { description: 'Gives new records the defaults of the columns that the spreadsheet lacks.' },
-          respelled: { description: 'Matches rows to keys that a spreadsheet has reformatted, such as `7` for `007`.' },
+          respelled: {
+            description:
+              'Matches rows to keys that a spreadsheet has reformatted, such as `7` for `007`. `false` adds them. By default they fail.',
+          },
           amounts: { description: 'Imports amounts of one currency as a money column.' },
           keepText: { description: 'Reads a column with cells such as `1.0` as text, unless it is declared numeric.' },
           bringBack: { description: 'Also writes the cells and files that are older than an edit.' },
           onConflict: {
-            description: 'Keeps or overwrites the values that have changed both in the file and in the bucket.',
+            description:
+              'Keeps or overwrites the values that the file’s author may not have seen. By default their rows fail.',
             enum: CONFLICT_CHOICES,
           },
           editedNumbers: {
@@ -218,7 +225,10 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
             description:
               'Names rows, links and files by their current titles. A zip has the bodies of rows as Markdown.',
           },
-          base: { description: 'Adds a last column from which an import knows the edited cells. Not for a zip.' },
+          base: {
+            description:
+              'Adds a last column from which an import knows the edited cells. Default: only in XLSX. Not for a zip.',
+          },
           reachable: {
             description: `Exports what can be read now. For a zip, the trailer \`${MISSING_TRAILER}\` counts the files that were left out.`,
           },
@@ -257,10 +267,11 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
           );
         if (format !== 'csv' && format !== 'xlsx') throw new ApiError('BAD_REQUEST', 'format: csv, xlsx or zip');
         const { countFormulaRisks, CSV_TYPE, exportTable, WORKBOOK_TYPE, writeTable } = await sheets();
+        const hasBase = (base ?? format === 'xlsx') === true;
         const table = await exportTable(engine, toBucket(bucket), {
           fallback: exportsReachable(engine, reachable),
           titles: titles === true,
-          base: base === true,
+          base: hasBase,
           mayRead: grant?.mayRead,
           ...(typeof view === 'string' && { view, me: (await dispatch.session().people.list()).me }),
         });
@@ -268,7 +279,7 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
         // A table that does not fit the format is refused here, before any header is set.
         const first = await chunks.next();
         setWarningHeaders(response, table, format === 'csv' ? await countFormulaRisks(table.rows) : 0);
-        if (base === true) response.setHeader('X-Without-Base', table.withoutBase);
+        if (hasBase) response.setHeader('X-Without-Base', table.withoutBase);
         response.setHeader('Content-Type', format === 'csv' ? CSV_TYPE : WORKBOOK_TYPE);
         setSafeHeaders(response);
         await writeChunks(response, first, chunks);

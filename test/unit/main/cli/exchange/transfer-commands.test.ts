@@ -5,7 +5,7 @@ import type { IncomingMessage, RequestListener } from 'node:http';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { test } from 'node:test';
-import { PLAIN_QUOTE, QUOTE, run, withMember } from '../fake-member.ts';
+import { PLAIN_QUOTE, run, withMember } from '../fake-member.ts';
 
 const line = (bucket: string, key: string): string => `${JSON.stringify({ bucket, key, value: 'Monday' })}\n`;
 const asksForExpiry = ({ url = '' }: IncomingMessage): boolean => url.endsWith('/expiry');
@@ -109,7 +109,7 @@ test('an import reports its guesses and omissions', async () => {
 });
 
 // @tier ci
-test('an import reports how many names look reformatted, and the command to match them', async () => {
+test('an import lists the names that look reformatted, and passes on the choice about them', async () => {
   const asked: string[] = [];
   const respelled = [
     { row: 2, name: '7', keys: ['007'] },
@@ -140,24 +140,14 @@ test('an import reports how many names look reformatted, and the command to matc
     async (dir) => {
       await writeFile(join(dir, 'tools.csv'), 'No\n7\n12\n');
       const words = ['import', join(dir, 'tools.csv'), '--bucket', 'my tools'];
-      const done = await run(dir, ...words, '--json');
-      assert.equal(done.code, 0);
-      assert.match(
-        done.err,
-        new RegExp(
-          String.raw`^ringleaf: 2 rows seem .* such as 007 as 7\. They were added as new records\. .*"ringleaf restore ${QUOTE}my tools${QUOTE} --at 2\S+Z" to revert all changes to the bucket since the import started, then import the file again with --respelled\n$`,
-        ),
-      );
-      assert.match(
-        (await run(dir, ...words, '--dry-run')).err,
-        /^ringleaf: 2 rows seem .*Add --respelled to update those records\n$/,
-      );
-      assert.equal((await run(dir, ...words, '--respelled')).err, '');
+      assert.match((await run(dir, ...words)).out, /row 2: a spreadsheet may write 007 as 7/);
+      for (const option of ['--respelled', '--no-respelled']) assert.equal((await run(dir, ...words, option)).code, 0);
+      assert.match((await run(dir, ...words, '--respelled', '--no-respelled')).err, /either --respelled or/);
     },
   );
   assert.deepEqual(
     asked.map((url) => new URL(url, 'http://m').searchParams.get('respelled')),
-    [null, null, 'true'],
+    [null, 'true', 'false'],
   );
 });
 

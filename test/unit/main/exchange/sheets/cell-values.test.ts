@@ -16,6 +16,7 @@ async function take(bucket: string, cells: readonly string[], options: Partial<S
     bucket,
     contentType: 'text/csv',
     dryRun: false,
+    onConflict: 'overwrite',
     ...options,
   });
   assert.deepEqual(report.failures, []);

@@ -11,7 +11,12 @@ const LONG = 'A remark that is too long to be kept whole.\nIt has two lines.';
 
 const rowsOf = async (bucket: Bucket) => [...(await exportTable(bucket.engine, 'b', { base: true })).rows];
 const take = async (bucket: Bucket, rows: readonly (readonly Cell[])[]) =>
-  importSheet(bucket.engine, await buffer(writeTable(rows, 'csv')), { bucket: 'b', contentType: '', dryRun: false });
+  importSheet(bucket.engine, await buffer(writeTable(rows, 'csv')), {
+    bucket: 'b',
+    contentType: '',
+    dryRun: false,
+    onConflict: 'keep',
+  });
 
 for (const format of ['csv', 'xlsx'] as const)
   test(`an unedited ${format} file reverts none of the values that spreadsheets respell`, async () => {

@@ -18,6 +18,7 @@ function take(bucket: Bucket, file: string | Uint8Array, options: Partial<SheetI
     bucket: 'b',
     contentType: 'text/csv',
     dryRun: false,
+    onConflict: 'overwrite',
     ...options,
   });
 }

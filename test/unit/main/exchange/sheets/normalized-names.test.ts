@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { SheetReport } from '../../../../../main/contract/index.ts';
-import { importSheet, type SheetImport } from '../../../../../main/exchange/sheets/index.ts';
+import { exportTable, importSheet, type SheetImport } from '../../../../../main/exchange/sheets/index.ts';
+import { cellToText } from '../../../../../main/shared/fields/cell.ts';
 import { type Bucket, openBucket } from './bucket.ts';
 
 const take = (bucket: Bucket, lines: readonly string[], options: Partial<SheetImport> = {}): Promise<SheetReport> =>
@@ -9,6 +10,7 @@ const take = (bucket: Bucket, lines: readonly string[], options: Partial<SheetIm
     bucket: 'b',
     contentType: 'text/csv',
     dryRun: false,
+    onConflict: 'overwrite',
     ...options,
   });
 
@@ -108,33 +110,27 @@ test('a record is matched although its name was reformatted', async () => {
   }
 });
 
-test('by default, reformatted names are only reported', async () => {
+test('by default, a reformatted name fails its row', async () => {
   const bucket = await stock(...STOCK);
-  const { written, respelled } = await take(bucket, SAVED, { dryRun: true });
-  assert.deepEqual([written, respelled?.length], [7, 6]);
-  const done = await take(bucket, SAVED);
-  assert.deepEqual([done.written, done.respelled], [7, respelled]);
+  const { written, failed, failures, respelled } = await take(bucket, SAVED);
+  assert.deepEqual([written, failed, respelled?.length, bucket.keys], [1, 6, 6, [...STOCK, '13']]);
+  assert.match(failures[0]?.message ?? '', /"7" may be the record "007".*--respelled.*--no-respelled/);
+  assert.equal((await take(bucket, SAVED, { findsRespelled: false })).written, 6);
   assert.deepEqual([bucket.keys.length, bucket.json('007')], [STOCK.length + 7, { No: '007', Place: 'A1' }]);
   assert.equal((await take(bucket, SAVED)).respelled, undefined, 'names that have records must not be reported');
-  assert.equal(
-    (await take(await stock(...STOCK), SAVED, { findsRespelled: false })).respelled,
-    undefined,
-    'findsRespelled: false must disable the report',
-  );
 });
 
-// @tier ci, portable
-test('reporting reformatted names neither delays nor fails an import', async () => {
-  const large = await stock('007', ...Array.from({ length: 5_000 }, (_, at) => `B${at}`));
-  const small = await stock('007');
-  const { execute } = small.engine;
-  Object.assign(small.engine, {
-    execute: (command: Parameters<typeof execute>[0]) =>
-      command.kind === 'list' ? Promise.reject(new Error('no list')) : execute(command),
-  });
-  for (const bucket of [large, small]) {
-    const { written, respelled } = await take(bucket, ['No,Place', '7,C3']);
-    assert.deepEqual([written, respelled], [1, undefined]);
+test('a base proves a reformatted key, even if another record has that spelling', async () => {
+  for (const keys of [['007'], ['007', '7'], ['7', '007']]) {
+    const bucket = await stock(...keys);
+    const [heading = [], ...rows] = (await exportTable(bucket.engine, 'b', { base: true, only: keys })).rows;
+    const saved = rows.map(([key, , , base]) => ['7', '7', `Shelf ${cellToText(key)}`, cellToText(base)].join());
+    const { written, failed, respelled, conflicts } = await take(bucket, [heading.map(cellToText).join(), ...saved]);
+    assert.deepEqual([written, failed, respelled, conflicts], [keys.length, 0, undefined, undefined]);
+    assert.deepEqual(
+      bucket.keys.map((key) => bucket.json(key)),
+      bucket.keys.map((key) => ({ No: key, Place: `Shelf ${key}` })),
+    );
   }
 });
 

@@ -52,7 +52,8 @@ export function officeBucket(): Promise<Bucket> {
 /** The fields that importing the file would change, such as `row 1 Name`. */
 export async function changesBy(file: Uint8Array): Promise<readonly string[]> {
   const bucket = await officeBucket();
-  const { failures } = await importSheet(bucket.engine, file, { bucket: 'b', contentType: 'text/csv', dryRun: false });
+  const request = { bucket: 'b', contentType: 'text/csv', dryRun: false, onConflict: 'overwrite' } as const;
+  const { failures } = await importSheet(bucket.engine, file, request);
   const changed = OFFICE_RECORDS.flatMap((record, at) => {
     const now = bucket.json(`row ${at}`) as Readonly<Record<string, unknown>>;
     return Object.keys({ ...record, ...now })
@@ -70,7 +71,7 @@ export async function changesAfterEdits(file: Uint8Array): Promise<readonly stri
       `row ${at}`,
       JSON.stringify(Object.fromEntries(Object.keys(record).map((name) => [name, 'edited']))),
     );
-  const request = { bucket: 'b', contentType: 'text/csv', dryRun: false };
+  const request = { bucket: 'b', contentType: 'text/csv', dryRun: false, onConflict: 'keep' } as const;
   const { failures, conflicts = [], written } = await importSheet(bucket.engine, file, request);
   return [
     ...failures.map(({ message }) => message),

@@ -20,6 +20,7 @@ async function take(
     bucket: 'b',
     contentType: '',
     dryRun: false,
+    onConflict: 'overwrite',
     ...options,
   });
 }

@@ -13,6 +13,7 @@ type Grid = readonly (readonly Cell[])[];
 
 const member = await loneMember();
 const WINDOW = { titles: true, readsAmounts: true, withPhrases: true, keepsLater: true };
+const OVERWRITE = { onConflict: 'overwrite' } as const;
 const TITLE = { field: 'name', label: 'Name', kind: 'text', role: 'title' } as const;
 let tables = 0;
 
@@ -77,7 +78,11 @@ test('swapped titles, and a row that is edited to equal another, are imported', 
   const { exported, take, values } = await tableOf(CUSTOMERS, [TITLE]);
   const rows = await exported({ titles: true });
   const copied = sorted(rows, [1, 2, 3, 4], [5]);
-  assert.partialDeepStrictEqual(await take(copied, { dryRun: true }), { written: 1, failed: 0, warned: 0 });
+  assert.partialDeepStrictEqual(await take(copied, { ...OVERWRITE, dryRun: true }), {
+    written: 1,
+    failed: 0,
+    warned: 0,
+  });
   const copyAbove = rows.toSpliced(1, 0, rows[1]!.toSpliced(1, 2, 'Dunn', 'Rom'));
   assert.partialDeepStrictEqual(await take(copyAbove, { ...WINDOW, dryRun: true }), { added: 1, failed: 0 });
   const { warnings } = await take(sorted(rows, [1], [4, 3, 2, 1]));
@@ -110,10 +115,14 @@ for (const kind of [undefined, 'number', 'money'] as const)
       const cells = [{ row: 3, before: '2.25', after: '1,125' }];
       const asked = await take(file, WINDOW);
       assert.deepEqual([asked.written, asked.ambiguous], [0, [{ column: 'n', kind: 'number', count: 1, cells }]]);
-      assert.ok(codesOf(await take(file)).includes('AMBIGUOUS_NUMBER'));
+      const options = base ? {} : OVERWRITE;
+      assert.ok(codesOf(await take(file, options)).includes('AMBIGUOUS_NUMBER'));
       assert.deepEqual(await values('n'), [2.5, 1125, 3.5]);
       await set('r2', 'n', 2.25);
-      const answered = await take([...withCell(file, 3, 1, '3.75'), ['r4', '2,500']], { editedNumbers: 'comma' });
+      const answered = await take([...withCell(file, 3, 1, '3.75'), ['r4', '2,500']], {
+        ...options,
+        editedNumbers: 'comma',
+      });
       assert.ok(!codesOf(answered).includes('AMBIGUOUS_NUMBER'));
       assert.deepEqual(await values('n'), [2.5, 1.125, 3.75, 2.5]);
     }
@@ -139,9 +148,10 @@ test('texts that return as other numbers, dates or times are one question for th
     const { exported, take, values } = await tableOf(saved.map(([size]) => ({ size, due: '2026-03-02', n: 1 })));
     const rows = await exported({ base });
     const workbook = withCell(withCell(rows, 1, 1, new CalendarDate('2026-03-04')), 2, 1, '1 1/4');
-    assert.equal((await take(workbook, { dryRun: true }, 'xlsx')).ambiguous?.[0]?.count, 1);
+    const options = base ? {} : OVERWRITE;
+    assert.equal((await take(workbook, { ...options, dryRun: true }, 'xlsx')).ambiguous?.[0]?.count, 1);
     const file = rows.map((row, at) => (at === 0 ? row : row.toSpliced(1, 3, saved[at - 1]![1], '2026-03-14', 2)));
-    const { ambiguous = [] } = await take(file, { editedTexts: 'keep' });
+    const { ambiguous = [] } = await take(file, { ...options, editedTexts: 'keep' });
     assert.deepEqual(
       ambiguous.map(({ column, kind, count }) => [column, kind, count]),
       [['size', 'text', 6]],
@@ -185,7 +195,7 @@ test('a base that an earlier import has stored as a field is not the base of lat
     const { written, conflicts, columns } = await take(rows, { dryRun: true });
     assert.deepEqual([written, conflicts, columns.length], [1, undefined, 1]);
   }
-  assert.deepEqual(codesOf(await take(withCell(await exported({ base: false }), 1, 1, 7))), ['NO_BASE']);
+  assert.deepEqual(failedRows(await take(withCell(await exported({ base: false }), 1, 1, 7))), [2]);
 });
 
 test('a relabelled column is found by the base, and gets a warning without one', async () => {
@@ -211,7 +221,9 @@ test('an edited row restores its record as it was when it was deleted', async ()
       await set(key, 'note', 'later');
       await member.call('deleteRecord', { bucket, key });
     }
-    const report = await take(withCell(withCell(withCell(rows, 1, 2, 5), 2, 1, 9), 3, 2, 7), options);
+    const file = withCell(withCell(withCell(rows, 1, 2, 5), 2, 1, 9), 3, 2, 7);
+    assert.deepEqual(failedRows(await take(file, { ...options, dryRun: true })), [3]);
+    const report = await take(file, { ...options, ...OVERWRITE });
     assert.partialDeepStrictEqual(report, { added: 3, conflicts: [{ key: 'r2', before: '6', after: '9' }] });
     assert.deepEqual(await values('n'), [6, 9, 6]);
     assert.deepEqual(await values('price'), [5, 2, 7]);

@@ -28,7 +28,13 @@ async function declare(columns: Record<string, Partial<ColumnSpec>>): Promise<Bu
 }
 
 const take = (bucket: Bucket, file: Buffer, options: Partial<SheetImport>) =>
-  importSheet(bucket.engine, file, { bucket: 'b', contentType: '', dryRun: false, ...options });
+  importSheet(bucket.engine, file, {
+    bucket: 'b',
+    contentType: '',
+    dryRun: false,
+    onConflict: 'overwrite',
+    ...options,
+  });
 const valuesOf = (bucket: Bucket, field: string) =>
   bucket.keys.toSorted().map((key) => (bucket.json(key) as Record<string, unknown>)[field]);
 const warningsOf = ({ warnings }: Pick<SheetReport, 'warnings'>) =>

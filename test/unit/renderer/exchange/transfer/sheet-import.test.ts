@@ -133,10 +133,22 @@ test('an import into a folder that was not previewed stops before it replaces va
   await sheet.check(new File(['Qty,Part\n1,Switch\n'], 'b.csv'));
   sheet.folder = 'parts';
   assert.equal(await sheet.importNow(), null);
-  assert.deepEqual(sheet.preview?.replaced?.[0]?.cells, [{ column: 'Part', before: 'Fuse', after: 'Switch' }]);
+  assert.partialDeepStrictEqual(sheet.preview?.conflicts, [{ column: 'Part', before: 'Fuse', after: 'Switch' }]);
   assert.deepEqual(await recordsIn('parts'), { 1: { Qty: 1, Part: 'Fuse' } });
+  await sheet.answerConflicts('overwrite');
   await sheet.importNow();
   assert.deepEqual(await recordsIn('parts'), { 1: { Qty: 1, Part: 'Switch' } });
+});
+
+test('a reformatted name is a question', async () => {
+  const sheet = importInto('agents');
+  await sheet.check(new File(['No,Name\n007,Bond\n'], 'a.csv'));
+  await sheet.importNow();
+  await sheet.check(new File(['No,Name,Car\n7,Bond,DB5\n'], 'b.csv'));
+  assert.equal(await sheet.importNow(), null);
+  await sheet.answer({ respelled: true });
+  await sheet.importNow();
+  assert.deepEqual(await recordsIn('agents'), { '007': { No: '007', Name: 'Bond', Car: 'DB5' } });
 });
 
 test('another file does not inherit the separator or the answers', async () => {
@@ -145,7 +157,7 @@ test('another file does not inherit the separator or the answers', async () => {
   await sheet.chooseSeparator(',');
   await sheet.answer({ asNew: true, totalRow: 'keep' });
   await sheet.check(new File([CSV], 'b.csv'));
-  assert.deepEqual([sheet.separator, sheet.answers], [';', { respelled: true }]);
+  assert.deepEqual([sheet.separator, sheet.answers], [';', {}]);
 });
 
 test('a file name in NFD imports into the NFC folder', async () => {
@@ -241,6 +253,7 @@ test('a dropped unit is shown at its column in the preview, and listed in the re
   await first.importNow();
   const sheet = importInto('Crowns');
   await sheet.check(new File(['Item,Price\nSaw,€3'], 'Euros.csv'));
+  await sheet.answerConflicts('overwrite');
   const dropped = sheet.preview?.warnings.find(({ code }) => code === 'READ_AS_NUMBER');
   assert.deepEqual([dropped?.column, sheet.rowWarnings.count], ['Price', 0]);
   await sheet.importNow();

@@ -1,0 +1,78 @@
+/** Reads from a record's history what imports have written, if its row has no base (`import-bases/bases.ts`). */
+import type { HistoryOutcome, ReadSibling } from '../../../../p2p/index.ts';
+import { writeKind } from '../../../../p2p/write-id.ts';
+import type { KeyName } from '../../../contract/index.ts';
+import type { Keys } from '../../../base/engine/keys.ts';
+import { encodeValue } from '../../../base/formats/values.ts';
+import { isCreation } from '../../../data/moves/identity.ts';
+import { isFollowedIn, type MovePorts } from '../../../data/moves/ports.ts';
+import type { Cell } from '../../../shared/fields/cell.ts';
+import type { Hashes } from '../../import-bases/bases.ts';
+import { hashesOfTexts, storedTexts } from '../imported-row.ts';
+import { matchesRecord } from '../record-row.ts';
+import type { Column } from '../table.ts';
+
+/**
+ * A base with the values of the latest imported version that an import also introduced.
+ *
+ * Releases up to 0.10 stored no bases in a bucket that does not merge automatically, and their imports wrote every cell
+ * there. Elsewhere, an imported version may repeat an edit that the history has lost, so only a creation counts.
+ */
+export async function inferBase(
+  ports: MovePorts,
+  name: KeyName,
+  version: ReadSibling,
+  columns: readonly Column[],
+): Promise<Hashes | undefined> {
+  const isFirst = isCreation(name, version);
+  if (!isFirst && isFollowedIn(ports, name.bucket)) return undefined;
+  const all = isFirst ? [version] : withoutUndone(await ports.keys.history(name));
+  const latest = all.findIndex(isImported);
+  if (latest < 0) return undefined;
+  const versions = all.slice(latest).map((one) => ({ one, stored: storedTexts(textOf(one)) }));
+  const texts = new Map<Column, string>();
+  for (const column of columns) {
+    const text = versions[0]?.stored(column) ?? '';
+    const other = versions.findIndex(({ stored }) => stored(column) !== text);
+    const introducing = versions.at(other < 0 ? -1 : other - 1);
+    if (introducing !== undefined && isImported(introducing.one)) texts.set(column, text);
+  }
+  return hashesOfTexts(texts);
+}
+
+/** Whether the row equals an earlier version of a deleted record. */
+export async function matchesDeleted(
+  reach: Keys,
+  name: KeyName,
+  columns: readonly Column[],
+  cells: readonly Cell[],
+): Promise<boolean> {
+  const history = await reach.history(name);
+  const versions = history.siblings.some(isUndo) ? [] : history.versions;
+  return versions.some((version) => matchesRecord(textOf(version) ?? '', columns, cells));
+}
+
+/** `undefined` for a deletion or a binary value. */
+export function textOf(version: ReadSibling | undefined): string | undefined {
+  const encoded = version?.value && encodeValue(version.value);
+  return encoded?.encoding === 'utf8' ? encoded.value : undefined;
+}
+
+/** All versions, newest first, except for the undos of imports and the imports that they have reverted. */
+function withoutUndone({ siblings, versions }: HistoryOutcome): readonly ReadSibling[] {
+  let undos = 0;
+  return [...siblings, ...versions].filter((version) => {
+    if (isUndo(version)) undos += 1;
+    else if (undos > 0 && isImported(version)) undos -= 1;
+    else return true;
+    return false;
+  });
+}
+
+function isImported(version: ReadSibling): boolean {
+  return writeKind(version) === 'sheetRow';
+}
+
+function isUndo(version: ReadSibling): boolean {
+  return writeKind(version) === 'sheetUndo';
+}
