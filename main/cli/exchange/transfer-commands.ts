@@ -51,7 +51,7 @@ const UNDO_LACKS = [
 
 export async function exportAll(call: Invocation): Promise<ExitCode> {
   const format = call.option('format');
-  for (const option of ['view', 'base', 'in-conflict'] as const)
+  for (const option of ['view', 'base', 'no-base', 'in-conflict'] as const)
     if (call.has(option) && ((format !== 'csv' && format !== 'xlsx') || call.has('from')))
       throw new CliError(1, `--${option} requires --format csv or xlsx; nothing was done`);
   if (call.option('from') !== undefined)
@@ -103,11 +103,23 @@ function exportRequest(call: Invocation, bucket: string | undefined, format: str
   if (format === undefined || format === 'zip')
     return { path: at('export'), query: { bucket, format, reachable: call.has('reachable'), ...titles } };
   if (bucket === undefined) throw new CliError(1, `a table export needs a bucket: export BUCKET --format ${format}`);
-  const base = call.has('base') && { base: true };
   return {
     path: at('buckets', bucket, 'export'),
-    query: { format, view: call.option('view'), reachable: call.has('reachable'), ...titles, ...base },
+    query: {
+      format,
+      view: call.option('view'),
+      reachable: call.has('reachable'),
+      ...titles,
+      base: switchOf(call, 'base'),
+    },
   };
+}
+
+/** The query parameter for `--NAME` and `--no-NAME`. @throws CliError if both are given. */
+function switchOf(call: Invocation, name: 'base' | 'respelled'): string | undefined {
+  const [isOn, isOff] = [call.has(name), call.has(`no-${name}`)];
+  if (isOn && isOff) throw new CliError(1, `use either --${name} or --no-${name}; nothing was done`);
+  return isOn || isOff ? String(isOn) : undefined;
 }
 
 /** Warns if the export is probably not what the user intended. */
@@ -130,7 +142,8 @@ function warnOfContents(call: Invocation, answer: IncomingMessage): void {
   if (answer.headers['x-stored-names'] === 'true') call.warn(USE_TITLES);
   if (leftOut) call.warn(`${leftOut} keys were skipped because they aren't records`);
   warnOfFormulaRisks(call, Number(answer.headers['x-formula-risks'] ?? answer.trailers['x-formula-risks'] ?? 0));
-  if (withoutBase) call.warn(`${withoutBase} rows are too large for a base; importing them may revert later changes`);
+  if (withoutBase)
+    call.warn(`${withoutBase} rows are too large for a base; importing edits to them needs --on-conflict`);
 }
 
 export async function importAll(call: Invocation): Promise<ExitCode> {
@@ -273,7 +286,7 @@ async function importSheet(call: Invocation, body: Readable, bucket: string): Pr
     ...(call.has('as-new') && { asNew: true }),
     ...(call.has('defaults') && { defaults: true }),
     dryRun: call.dryRun,
-    respelled: call.has('respelled'),
+    respelled: switchOf(call, 'respelled'),
     amounts: call.has('amounts'),
     keepText: call.has('keep-text'),
     ...(call.has('bring-back') && { bringBack: true }),
@@ -288,7 +301,6 @@ async function importSheet(call: Invocation, body: Readable, bucket: string): Pr
     headers: { 'content-type': call.option('type') ?? 'text/csv' },
     body,
   };
-  const before = new Date().toISOString();
   const request = withProgress(call, 'sheet-import', call.client.json<SheetReport | FileImportReport>(ask));
   const report = await orAdvice(request, call.dryRun, HALF_IMPORTED);
   // Standard input may have been an archive.
@@ -305,7 +317,6 @@ async function importSheet(call: Invocation, body: Readable, bucket: string): Pr
       formatTerminalTable(head, [[rows, written, unchanged, failed]]);
     return tables + textOfLines([...remarksOn(report), ...replacementsIn(report), ...errors]);
   });
-  if (!call.has('respelled')) warnOfRespelled(call, report, `ringleaf restore ${shellWord(bucket)} --at ${before}`);
   if (report.isGuess === true)
     call.warn(
       `guessed the encoding ${report.charset ?? ''}. If characters look wrong, specify the encoding, such as --type "text/csv; charset=macintosh"`,
@@ -359,20 +370,4 @@ function remarksOn({
         `row ${row}: a spreadsheet may write ${keys.map(printable).join(' or ')} as ${printable(name)}`,
     ),
   ];
-}
-
-/** Warns of rows that become new records although their names look like reformatted existing keys. */
-function warnOfRespelled(call: Invocation, { dryRun, respelled = [] }: SheetReport, undo: string): void {
-  const [first] = respelled;
-  if (first === undefined) return;
-  const rows =
-    respelled.length === 1
-      ? '1 row seems'
-      : `${respelled.length < REPORTED_ROWS_MAX ? '' : 'at least '}${respelled.length} rows seem`;
-  const seem = `${rows} to match existing records whose keys a spreadsheet reformatted, such as ${showName(first.keys[0] ?? '')} as ${showName(first.name)}`;
-  call.warn(
-    dryRun
-      ? `${seem}. Add --respelled to update those records`
-      : `${seem}. They were added as new records. If that is wrong, run "${undo}" to revert all changes to the bucket since the import started, then import the file again with --respelled`,
-  );
 }

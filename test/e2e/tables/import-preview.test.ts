@@ -52,6 +52,7 @@ test('the preview shows what is replaced, and asks only about what is unclear', 
   const opened = await stage.open('#/keys/Parts');
   const { page } = opened;
   await drop(page, 'Parts.csv', 'Qty,Part\n1,Switch\n4,Diode');
+  await radio(page, 'Use the file’s values').check();
   await outcome(page, '1 new row · 1 row will change');
   await page.getByTestId('sheet-replaced').getByRole('row', { name: '1 Part Fuse → Switch' }).waitFor();
   await assertAccessible(page, 'replaced values');

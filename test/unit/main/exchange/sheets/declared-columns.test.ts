@@ -18,7 +18,13 @@ import { loneMember, putRecord } from '../../data/columns/lone-member.ts';
 const member = await loneMember();
 
 const take = (bucket: string, file: string | Buffer, options: Partial<SheetImport> = {}) =>
-  importSheet(member.engine(), Buffer.from(file), { bucket, contentType: 'text/csv', dryRun: false, ...options });
+  importSheet(member.engine(), Buffer.from(file), {
+    bucket,
+    contentType: 'text/csv',
+    dryRun: false,
+    onConflict: 'overwrite',
+    ...options,
+  });
 const columnsOf = async (bucket: string) => (await member.call('columns', { bucket })).columns;
 const kindsOf = async (bucket: string) =>
   (await columnsOf(bucket)).map(({ field: _, label: __, inferredKind: ___, ...kind }) => kind);
@@ -275,7 +281,7 @@ test('a declared number column keeps a unit, a sign or a zero as text, with a wa
   }
   assert.deepEqual(
     (await take('codes', 'name,part\na,12 PCS\n')).warnings.map(({ code }) => code),
-    ['NOT_A_NUMBER', 'ROWS_REPLACED'],
+    ['NOT_A_NUMBER'],
   );
   assert.equal((await recordOf('codes', 'a'))['part'], '12 PCS');
 });
@@ -284,7 +290,7 @@ test('a number in a column with declared decimals is stored as it is spelled', a
   await take('firmware', 'name,fw\na,1.10\nb,1.11\nc,2.20\n');
   assert.deepEqual(
     (await take('firmware', 'name,fw\nb,1.20\nd,3.10\ne,3.1\nf,"1,250.50"\n')).warnings.map(({ code }) => code),
-    ['ROWS_REPLACED'],
+    [],
   );
   for (const [key, json] of Object.entries({ a: '1.10', b: '1.20', d: '3.10', e: '3.1', f: '1250.50' }))
     assert.equal(/"fw": (\S+)/.exec((await textOf('firmware', key)) ?? '')?.[1], json);
@@ -294,17 +300,6 @@ test('an empty column stays undeclared, so that the next file decides its kind',
   await take('blank', 'name,qty,ok,due\na,,,\n');
   await take('blank', 'name,qty,ok,due\nb,5,true,31/12/2026\n');
   assert.deepEqual(await recordOf('blank', 'b'), { name: 'b', qty: 5, ok: true, due: '2026-12-31' });
-});
-
-test('a count that equals an earlier one is skipped with a warning that has both numbers', async () => {
-  await member.call('beginBucket', { bucket: 'shelf' });
-  await take('shelf', 'item,n\nbolt,100\n', { choices: new Map([['n', { kind: 'count' }]]) });
-  for (const amount of ['-2', '-3'])
-    await member.call('patch', { bucket: 'shelf', key: 'bolt', fields: [], add: [{ field: 'n', amount }] });
-  const { written, warnings } = await take('shelf', 'item,n\nbolt,98\n', { keepsLater: true });
-  assert.deepEqual([written, warnings.map(({ row, code }) => [row, code])], [0, [[2, 'COUNT_KEPT']]]);
-  assert.match(warnings[0]?.message ?? '', /"n" stays at 95.* 98/);
-  assert.equal((await take('shelf', 'item,n\nbolt,98\n')).written, 1);
 });
 
 // @tier ci
@@ -317,7 +312,6 @@ test('a kind that an import inferred does not bind a later file', async () => {
   assert.deepEqual(
     report.warnings.map(({ code, column }) => [code, column]),
     [
-      ['ROWS_REPLACED', undefined],
       ['LEFT_AS_TEXT', 'share'],
       ['READ_AS_NUMBER', 'share'],
     ],

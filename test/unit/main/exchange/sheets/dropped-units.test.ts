@@ -32,7 +32,14 @@ function workbook(...rows: readonly Record<string, Formatted>[]): Promise<Buffer
 
 /** Imports the file, and returns the row, the cell, its unit and the column's unit of each warning about a number. */
 async function dropped(bucket: Bucket, file: Buffer, options: Partial<SheetImport> = {}): Promise<readonly string[]> {
-  const request = { bucket: 'b', contentType: '', dryRun: false, withPhrases: true, ...options };
+  const request = {
+    bucket: 'b',
+    contentType: '',
+    dryRun: false,
+    withPhrases: true,
+    onConflict: 'overwrite' as const,
+    ...options,
+  };
   const { warnings, failed } = await importSheet(bucket.engine, file, request);
   assert.equal(failed, 0);
   return warnings

@@ -9,7 +9,7 @@ const WINDOW = { readsAmounts: true };
 
 async function take(file: string | Buffer, options: Partial<SheetImport> = {}, into?: Bucket) {
   const bucket = into ?? (await openBucket());
-  const request = { bucket: 'b', contentType: 'text/csv', dryRun: false, ...options };
+  const request = { bucket: 'b', contentType: 'text/csv', dryRun: false, onConflict: 'overwrite' as const, ...options };
   const report = await importSheet(bucket.engine, Buffer.from(file), request);
   assert.deepEqual(report.failures, []);
   assert.equal((await importSheet(bucket.engine, Buffer.from(file), request)).written, 0);
@@ -147,13 +147,7 @@ test('times of day keep their spelling, and survive an export', async () => {
 test('a file with reordered columns finds its records, and another table does not', async () => {
   const { bucket } = await take('Name,City\nLamp,Leeds\nSaw,York\nSaw,Hull\n');
   const { named, values } = await take('City,Name\nBath,Lamp\nYork,Saw\nHull,Saw\nRye,Tape\n', {}, bucket);
-  assert.deepEqual(
-    [named, values('City')],
-    [
-      ['Name 1 KEY_COLUMN', '- 2 ROWS_REPLACED'],
-      ['Bath', 'York', 'Hull', 'Rye'],
-    ],
-  );
+  assert.deepEqual([named, values('City')], [['Name 1 KEY_COLUMN'], ['Bath', 'York', 'Hull', 'Rye']]);
   await take('Order,Name\nA1,Lamp\n', {}, bucket);
   assert.deepEqual(bucket.keys, ['Lamp', 'Saw', 'Saw (2)', 'Tape', 'A1']);
 });
