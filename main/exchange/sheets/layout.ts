@@ -12,6 +12,8 @@ import { findTotalRows } from './total-row.ts';
 
 export interface LayoutOptions extends TableOptions {
   readonly totalRow?: TotalRowChoice | undefined;
+  /** Keeps the rows of an interrupted import that began without looking for subtotals. */
+  readonly ignoresSubtotals?: boolean;
   readonly quotedRows?: QuotedRowsChoice | undefined;
 }
 
@@ -39,7 +41,7 @@ export async function readLayout(sheet: Sheet, options: LayoutOptions): Promise<
   const keyHeading = options.keyColumn ?? renamedKeyColumn(whole)?.name ?? KEY_COLUMN;
   const key = whole.columns.find(({ name }) => name === keyHeading);
   const isNamed = options.keyColumn !== undefined || key !== undefined;
-  const found = await findTotalRows(whole);
+  const found = await findTotalRows(whole, options.ignoresSubtotals);
   const totals = new Set(found?.rows);
   // A row with a key is a record by default, even if it is named "Total".
   const hasKey =

@@ -8,8 +8,10 @@ import type { Table } from './table.ts';
 /** In English, German and French. */
 const LABEL =
   /^(?:grand |gesamt|sub[- ]?|zwischen|teil|sous-)?(?:total|totals|sum|summe|gesamt|insgesamt|somme|(?<=.)ergebnis)(?: général)?\s*:?$/i;
+/** Unlike "Total", it never names a record. */
+const SUBTOTAL_LABEL = /^\s*(?:sub[- ]?total|zwischensumme|sous-total)\b/i;
 /** The labels that spreadsheets give to the total of a group, such as "Tools Total". */
-const GROUP_LABEL = /^(?:total|summe) | (?:total|subtotal|summe|ergebnis)$/i;
+const GROUP_LABEL = / (?:total|subtotal|summe|ergebnis)$/i;
 /** A label that may also name a record, such as "Total cost" or "Total station". */
 const LABEL_WORD = /total|\bsum\b|summe\b|gesamt|\bsomme\b|ergebnis$| result$/i;
 const MARKS = ['.', ','] as const;
@@ -38,12 +40,19 @@ function isPlainLabel(cell: Cell | undefined): boolean {
   return typeof cell === 'string' && LABEL.test(cell.trim());
 }
 
+function isSubtotalLabel(cell: Cell | undefined): boolean {
+  return typeof cell === 'string' && SUBTOTAL_LABEL.test(cell);
+}
+
 function hasLabelWord({ cells }: TableRow): boolean {
   return cells.some((cell) => typeof cell === 'string' && LABEL_WORD.test(cell));
 }
 
-/** Returns `undefined` unless a row looks like a total or a subtotal. */
-export async function findTotalRows(table: Table): Promise<Totals | undefined> {
+/**
+ * Returns `undefined` unless a row looks like a total or a subtotal.
+ * @param isLastOnly Looks only at the last row.
+ */
+export async function findTotalRows(table: Table, isLastOnly = false): Promise<Totals | undefined> {
   const rows = table.rows.slice(0, table.rows.findLastIndex((row) => !isFootnote(row)) + 1);
   const last = rows.at(-1);
   if (last === undefined || rows.length <= ROWS_MIN) return undefined;
@@ -56,14 +65,9 @@ export async function findTotalRows(table: Table): Promise<Totals | undefined> {
     for (const mark of decimalMark === undefined ? MARKS : [decimalMark]) {
       await giveWay();
       const amounts = rows.map(({ cells }) => amountIn(cells[index], mark));
-      if (amounts.every((amount) => amount === 0)) continue;
+      if (amounts.every((amount) => !amount)) continue;
       const list = { rows, amounts, isFirstEmpty: isEmpty(last.cells[table.columns[0]?.index ?? 0]) };
-      const labelled = groupTotals(list, (at) => isLabelled[at] === true, ROUNDED);
-      const unlabelled = groupTotals(list, isSetApart, EXACT);
-      if (labelled.some(({ row }) => row !== last)) found.push(labelled);
-      else if (unlabelled.length > 1 && unlabelled.at(-1)?.row === last && unlabelled.some(({ terms }) => terms > 1))
-        found.push(unlabelled);
-      else found.push(finalTotal(list));
+      found.push((isLastOnly ? undefined : innerTotals(list, isLabelled, isSetApart)) ?? finalTotal(list));
     }
   const exactIn = (totals: Found): number => totals.filter(({ error }) => error < EXACT).length;
   const [best = []] = found.toSorted((a, b) => exactIn(b) - exactIn(a) || b.length - a.length);
@@ -72,15 +76,36 @@ export async function findTotalRows(table: Table): Promise<Totals | undefined> {
   return {
     rows: best.map(({ row }) => row.number),
     isCertain:
-      (best.length > 1 || best[0]?.row === table.rows.at(-1)) &&
+      best.at(-1)?.row === (best.length > 1 ? last : table.rows.at(-1)) &&
       best.every(({ row, error }) => error < EXACT && row.cells.some(isClear)),
   };
+}
+
+/** All totals of a list, or `undefined` unless one stands above its last row. */
+function innerTotals(
+  list: List,
+  isLabelled: readonly boolean[],
+  isSetApart: (at: number) => boolean,
+): Found | undefined {
+  const last = list.rows.at(-1);
+  const labelled = groupTotals(list, (at) => isLabelled[at] === true, ROUNDED);
+  // A record may repeat the number above it.
+  const isEvident = labelled.some(({ row, terms }) => terms > 1 || row.cells.some(isSubtotalLabel));
+  if (isEvident && labelled.some(({ row }) => row !== last)) return labelled;
+  const unlabelled = groupTotals(list, isSetApart, EXACT);
+  if (unlabelled.length > 1 && unlabelled.at(-1)?.row === last && unlabelled.some(({ terms }) => terms > 1))
+    return unlabelled;
+  if (isLabelled[0] !== true) return undefined;
+  const reversed = { rows: list.rows.toReversed(), amounts: list.amounts.toReversed(), isFirstEmpty: false };
+  const leading = finalTotal(reversed).filter(({ error }) => error < ROUNDED);
+  return leading.length > 0 ? leading : undefined;
 }
 
 /** The rows of a table, with the amounts of one column. */
 interface List {
   readonly rows: readonly TableRow[];
-  readonly amounts: readonly number[];
+  /** `undefined` for a cell that is no amount. */
+  readonly amounts: readonly (number | undefined)[];
   /** The last row has no value in the first column. */
   readonly isFirstEmpty: boolean;
 }
@@ -97,36 +122,36 @@ type Found = readonly {
 function finalTotal({ rows, amounts, isFirstEmpty }: List): Found {
   const [row, total = 0] = [rows.at(-1), amounts.at(-1)];
   if (row === undefined || total === 0) return [];
-  const terms = amounts.slice(0, -1).filter((term) => term !== 0);
+  const terms = amounts.slice(0, -1).flatMap((term) => term || []);
   const error = Math.abs(terms.reduce((sum, term) => sum + term, 0) / total - 1);
   const termsMin = isFirstEmpty ? ROWS_MIN : UNLABELLED_TERMS_MIN;
   const addsUp = hasLabelWord(row) ? error < ROUNDED : error < EXACT && terms.length >= termsMin;
   return addsUp || row.cells.some(isPlainLabel) ? [{ row, error, terms: terms.length }] : [];
 }
 
-/** The candidates that sum one or several of the groups above them, or that have a plain label. */
+/** The candidates that sum one or several of the groups above them, or whose label leaves no doubt. */
 function groupTotals({ rows, amounts }: List, isCandidate: (at: number) => boolean, tolerance: number): Found {
   const found: Found[number][] = [];
   /** The running sum and the number of its terms, where each group begins. */
   const starts = [{ sum: 0, count: 0 }];
   let [sum, count] = [0, 0];
   for (const [at, row] of rows.entries()) {
-    const amount = amounts[at] ?? 0;
-    if (amount === 0) continue;
-    if (count > 0 && isCandidate(at)) {
+    const amount = amounts[at];
+    if (amount === undefined) continue;
+    if (isCandidate(at) && (amount !== 0 || row.cells.some(isTotalLabel))) {
       let best = { row, error: Number.POSITIVE_INFINITY, terms: 0 };
       for (const start of [...starts.slice(0, 1), ...starts.slice(-NESTED_GROUPS_MAX)]) {
-        const error = Math.abs((sum - start.sum) / amount - 1);
+        const error = Math.abs(sum - start.sum - amount) / (Math.abs(amount) || 1);
         if (error < best.error) best = { row, error, terms: count - start.count };
       }
-      if (best.error < tolerance || row.cells.some(isPlainLabel)) {
+      if (best.error < tolerance || row.cells.some(at === rows.length - 1 ? isPlainLabel : isSubtotalLabel)) {
         found.push(best);
         starts.push({ sum, count });
         continue;
       }
     }
     sum += amount;
-    count += 1;
+    count += Number(amount !== 0);
   }
   return found;
 }
@@ -156,11 +181,11 @@ async function setApartFinder({ columns, rows }: Table): Promise<(at: number) =>
 
 function isFootnote({ cells }: TableRow): boolean {
   const [first, second] = cells.filter((cell) => !isEmpty(cell));
-  return second === undefined && MARKS.every((mark) => amountIn(first, mark) === 0);
+  return second === undefined && MARKS.every((mark) => !amountIn(first, mark));
 }
 
-function amountIn(cell: Cell | undefined, mark: DecimalMark): number {
+function amountIn(cell: Cell | undefined, mark: DecimalMark): number | undefined {
   if (typeof cell === 'number') return cell;
   const text = cellToText(cell).trim();
-  return numberOf(text, mark) ?? readAmount(text, mark)?.value ?? 0;
+  return numberOf(text, mark) ?? readAmount(text, mark)?.value;
 }

@@ -58,11 +58,12 @@ test('a later workbook warns once of each unit that its column does not show', a
   const row = { Czech: [3, '"€"0'], Danish: [4, '"€"0'], Weight: [5, '0" g"'] } as const;
   for (const options of [{ dryRun: true }, WINDOW])
     assert.deepEqual(await dropped(bucket, await workbook(row, row), options), [
-      '2|€3|€|CZK',
+      // The window keeps euros as text in a column of korunas.
+      ...(options === WINDOW ? [] : ['2|€3|€|CZK']),
       '2|€4|€|none',
       '2|5 g|g|none',
     ]);
-  assert.deepEqual(bucket.json('b'), { Czech: 3, Danish: 4, Weight: 5 });
+  assert.deepEqual(bucket.json('b'), { Czech: '€3', Danish: 4, Weight: 5 });
 });
 
 // @tier ci

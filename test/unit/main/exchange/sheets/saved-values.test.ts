@@ -156,6 +156,9 @@ test('rows that may be subtotals are asked about, in any language', async () => 
     [stockWith('小計;', '小計;', '合計;;16'), [4, 7, 8]],
     [stockWith('Total for the shed;', 'Nails;Van', 'Oil;Van;1'), [4]],
     ['Item;v\nSaw;4\nAxe;7\nRazem;11\nGlue;2\nTape;3\nRazem;5', [4, 7]],
+    ['Item;v\nSaw;0\nSubtotal;0\nGlue;2\nTape;3\nSubtotal;5\nOil;1', [3, 6]],
+    ['Item;v\nSubtotal;11\nSaw;4\nAxe;7\nSubtotal;2\nGlue;2', [2, 5]],
+    ['Item;v\nTotal;11\nSaw;4\nAxe;7', [2]],
   ] as const) {
     const { named, rows: all } = await take(file, PROGRAM);
     assert.deepEqual(
@@ -170,6 +173,8 @@ test('rows that may be subtotals are asked about, in any language', async () => 
 test('rows that add up by chance are no subtotals', async () => {
   for (const cells of ['1 2 3 4 5 9 6', '1 1 2 1 1 2 1', '5 5 5 5 5 5'])
     assert.deepEqual((await take(fileOf(cells.split(' ')), PROGRAM)).named, [], cells);
+  for (const rows of ['Level;1\nTotal station A;1\nTripod;1\nTotal station B;1', 'Shell;4\nTotal;9\nAral;2'])
+    assert.deepEqual((await take(`Item;v\n${rows}`, { totalRow: 'skip' })).leftOut, undefined, rows);
 });
 
 // @tier ci
