@@ -80,6 +80,7 @@ const state = v.object({
   /** How the job reads its file. Its progress counts those rows, so a migrated job keeps the reading that it began with. */
   readsMarkup: v.boolean(),
   checksRange: v.boolean(),
+  findsSubtotals: optionalFlag,
   details: reported<SheetDetails>({ name: v.string(), written: v.number() }),
 });
 
@@ -141,6 +142,7 @@ export function openImport(
     hasWritten: false,
     readsMarkup: true,
     checksRange: true,
+    findsSubtotals: true,
     details: { name, written: 0 },
   });
 }
@@ -204,6 +206,7 @@ async function runImport(
     ...importOf(options),
     ignoresMarkup: !job.state.readsMarkup,
     trustsRange: !job.state.checksRange,
+    ignoresSubtotals: job.state.findsSubtotals !== true,
     rows: cache,
     signal: job.signal,
     ...(!options.dryRun && { job, ...writing }),
