@@ -5,21 +5,23 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
+import { answered, writeToAll } from '../../cluster/harness/team-steps.ts';
 import { TIMEOUT } from '../../patience.ts';
+import { gridWorkbook } from '../../unit/main/exchange/sheets/format-grid.ts';
 import { workbookWith } from '../../unit/main/exchange/sheets/formula-workbook.ts';
 import { assertUsable, close, goTo } from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
-import { ALONE, setStage } from '../harness/stage.ts';
+import { setStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
-const stage = setStage(0, async () => void stage.members.push(await stage.start('alone', ALONE)));
+const stage = setStage(2);
 
 const XLSX = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet';
 const pathOf = (key: string): string => `/v1/buckets/shop/keys/${key}`;
 const cell = (page: Page, name: string) => page.getByRole('gridcell', { name, exact: true });
 
 async function put(key: string, type: string, body: string | Uint8Array): Promise<void> {
-  await stage.member().ask('PUT', pathOf(key), { headers: { 'content-type': type }, body: Buffer.from(body) });
+  await writeToAll(stage.member(), pathOf(key), { headers: { 'content-type': type }, body: Buffer.from(body) });
 }
 
 async function copied(page: Page): Promise<string> {
@@ -47,13 +49,13 @@ test('a workbook and a CSV file open as grids that can be copied', TIMEOUT, asyn
   await assertUsable(page, 'a workbook');
   await page.getByRole('radio', { name: 'Paint' }).check();
   await cell(page, 'Red').waitFor();
-  const seen = String((await stage.member().ask('GET', pathOf('Stock.xlsx'))).headers['x-causal-context']);
-  await stage
-    .member()
-    .ask('PUT', pathOf('Stock.xlsx'), {
-      headers: { 'content-type': XLSX, 'x-causal-context': seen },
-      body: Buffer.from(workbookWith({ Tools: ['Saw'], Wood: ['Oak'], Paint: ['Blue'] })),
-    });
+  const seen = String(
+    (await answered(() => stage.member().ask('GET', pathOf('Stock.xlsx')))).headers['x-causal-context'],
+  );
+  await writeToAll(stage.member(), pathOf('Stock.xlsx'), {
+    headers: { 'content-type': XLSX, 'x-causal-context': seen },
+    body: Buffer.from(workbookWith({ Tools: ['Saw'], Wood: ['Oak'], Paint: ['Blue'] })),
+  });
   await cell(page, 'Blue').waitFor();
 
   await goTo(page, '#/keys/shop/Prices.csv');
@@ -77,6 +79,25 @@ test('a workbook and a CSV file open as grids that can be copied', TIMEOUT, asyn
     .click();
   await page.locator('.cm-content').waitFor();
   await close(opened);
+});
+
+// @tier ci
+test('both members see and copy negative numbers with their sign', TIMEOUT, async () => {
+  const rows = [
+    ['[h]:mm', -15 / 1_440, '-0:15'],
+    [String.raw`[h]:mm;[Red]\-[h]:mm`, -140 / 24, '-140:00'],
+    ['0.00;[Red]0.00', -80, '-80.00'],
+    ['#,##0 [$€-407]', 1_250, '1,250 €'],
+  ] as const;
+  await put('Hours.xlsx', XLSX, gridWorkbook(rows.map(([format, value]) => ({ format, values: [value] }))));
+  for (const member of stage.members) {
+    const opened = await stage.open('#/keys/shop/Hours.xlsx', member);
+    const { page } = opened;
+    for (const [, , text] of rows) await cell(page, text).click();
+    await page.keyboard.press('ControlOrMeta+a');
+    assert.equal(await copied(page), rows.map(([, , text]) => text).join('\n'));
+    await close(opened);
+  }
 });
 
 test('a long file loads to its end, and a damaged one names the cause', TIMEOUT, async () => {
@@ -119,7 +140,7 @@ test('a restored draft of a CSV file opens as text, and the grid shows it once i
   await page.keyboard.type('Pins,9');
   await page.waitForFunction(() => Object.values(localStorage).some((draft) => draft.includes('Pins,9')));
   await page.goto('about:blank');
-  const again = (stage.members[0] = await stage.start('alone'));
+  const again = await stage.startAgain(0);
   await page.goto(`${again.url}/?token=${again.token}#/keys/shop/Draft.csv`);
   await page.getByTestId('draft-restored').waitFor();
   await page.getByTestId('editor-text').getByText('Pins,9').waitFor();

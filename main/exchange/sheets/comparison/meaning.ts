@@ -6,6 +6,8 @@ import { areasOf, STRING, withoutTargets, type Axis } from './references.ts';
 export interface SheetCell extends Readonly<Record<Axis, number>> {
   readonly value: CellContent;
   readonly formula: string | undefined;
+  /** The other cells that an array formula fills. They are not among the cells of their sheet. */
+  readonly results?: readonly SheetCell[];
 }
 
 /** Spreadsheets calculate with this precision, but store further digits that differ between programs. */

@@ -6,6 +6,7 @@ import { checkCells } from '../workbook/grid.ts';
 import { Package } from '../workbook/package.ts';
 import { CellReader } from '../xlsx/cells.ts';
 import { readWorkbookPart } from '../xlsx/read-xlsx.ts';
+import { withArrayResults, type StoredCell } from './array-results.ts';
 import { constantOf, DIGITS, type SheetCell } from './meaning.ts';
 import { fromOpenFormula, moveReferences } from './references.ts';
 import { SheetCells } from './sheet-cells.ts';
@@ -18,15 +19,19 @@ export async function readCells(bytes: Uint8Array): Promise<readonly SheetCells[
 
 async function readOdsCells(archive: Package): Promise<readonly SheetCells[]> {
   return (await readTables(archive, { keepsFormulas: true })).map(({ name, rows }) => {
-    const cells: SheetCell[] = [];
-    for (const run of rows)
-      for (const { column: first, count, value, formula } of run.cells) {
-        checkCells(run.count, count);
-        const content = { value: contentOf(value), formula: formula && fromOpenFormula(formula) };
-        for (let row = run.row - 1; row < run.row - 1 + run.count; row += 1)
+    const cells: StoredCell[] = [];
+    for (const run of rows) {
+      for (const { count } of run.cells) checkCells(run.count, count);
+      const contents = run.cells.map(({ column, count, value, formula, matrix }) => ({
+        first: column,
+        count,
+        content: { value: contentOf(value), formula: formula && fromOpenFormula(formula), matrix },
+      }));
+      for (let row = run.row - 1; row < run.row - 1 + run.count; row += 1)
+        for (const { first, count, content } of contents)
           for (let column = first; column < first + count; column += 1) cells.push({ row, column, ...content });
-      }
-    return new SheetCells(name, cells.map(withoutConstantFormula));
+    }
+    return sheetOf(name, cells);
   });
 }
 
@@ -35,18 +40,23 @@ async function readXlsxCells(archive: Package): Promise<readonly SheetCells[]> {
   const cellContext = { ...context, keepsFormulas: true, roundsIntegers: true };
   const sheets: SheetCells[] = [];
   for (const { name, part } of entries) {
-    const cells: SheetCell[] = [];
+    const cells: StoredCell[] = [];
     const shared = new Map<string | undefined, SheetCell>();
-    const reader = new CellReader(cellContext, ({ row, column, value, formula, sharedId }) => {
+    const reader = new CellReader(cellContext, ({ row, column, value, formula, sharedId, filled }) => {
       const typed = formula ? `=${formula.replaceAll(/\b_xl(?:fn|ws|pm)\./gi, '')}` : undefined;
       const cell = { row: row - 1, column, value: contentOf(value), formula: typed };
       if (typed !== undefined && sharedId !== undefined) shared.set(sharedId, cell);
-      cells.push(filledFrom(shared.get(sharedId), cell));
+      const matrix = filled && { rows: filled.last.row - row + 1, columns: filled.last.column - column + 1 };
+      cells.push({ ...filledFrom(shared.get(sharedId), cell), matrix });
     });
     await archive.parse(part, reader);
-    sheets.push(new SheetCells(name, cells.map(withoutConstantFormula)));
+    sheets.push(sheetOf(name, cells));
   }
   return sheets;
+}
+
+function sheetOf(name: string, cells: readonly StoredCell[]): SheetCells {
+  return new SheetCells(name, withArrayResults(cells).map(withoutConstantFormula));
 }
 
 /** Excel stores a formula that was filled into a range only in the range's first cell. */

@@ -184,6 +184,7 @@ class SheetChanges {
       const [before, after] = [old?.value ?? '', now?.value ?? ''];
       if (!isSameValue(before, after))
         yield { ...cellFinding(view, pair, to), isResult: ends !== undefined, before, after, outcome: after };
+      if (old?.results !== undefined && now?.results !== undefined) yield* this.#arrayResults(old, now);
       return;
     }
     const finding = cellFinding(view, pair, to);
@@ -197,6 +198,24 @@ class SheetChanges {
       after: view.content(pair, 'after', now),
       outcome: view.outcome(pair, now),
     };
+  }
+
+  /** Compares the results of an unchanged array formula by their distance from it. */
+  *#arrayResults(old: SheetCell, now: SheetCell): Generator<Finding, void> {
+    const byOffset = ({ row, column, results = [] }: SheetCell): ReadonlyMap<string, SheetCell> =>
+      new Map(results.map((cell) => [`${cell.row - row} ${cell.column - column}`, cell]));
+    const [olds, nows] = [byOffset(old), byOffset(now)];
+    const { id } = cellFinding(this.#version.view, this.#pair, now);
+    for (const offset of new Set([...olds.keys(), ...nows.keys()])) {
+      const [before = '', after = ''] = [olds.get(offset)?.value, nows.get(offset)?.value];
+      if (isSameValue(before, after)) continue;
+      const [rows = 0, columns = 0] = offset.split(' ').map(Number);
+      const finding = cellFinding(this.#version.view, this.#pair, {
+        row: now.row + rows,
+        column: now.column + columns,
+      });
+      yield { ...finding, id: `${id} ${offset}`, isResult: true, before, after, outcome: after };
+    }
   }
 
   #leadsToNewLine({ area, axis, end }: EditedEnd): boolean {

@@ -2,7 +2,7 @@
 import type { Cell } from '../../../shared/fields/cell.ts';
 import { unescapeFormula } from '../../../shared/csv/formula-escape.ts';
 import { isFormulaError } from '../sheet.ts';
-import { fromDuration, fromIso } from '../workbook/dates.ts';
+import { fromDuration, fromIso, serialOf } from '../workbook/dates.ts';
 import { NOT_CALCULATED, type GridCell } from '../workbook/grid.ts';
 import type { Attributes } from '../workbook/package.ts';
 import { isTrue } from '../xlsx/cells.ts';
@@ -23,10 +23,15 @@ export function cellValue(attributes: Attributes, shown: string | undefined, for
   return { value, unpadded: undefined, ...describeNumber(value, format, shown) };
 }
 
-/** A date or a time counts as a number. */
-export function holdsNumber(attributes: Attributes): boolean {
-  const type = attributes['office:value-type'] ?? '';
-  return !isError(attributes) && (NUMBERS.has(type) || type === 'date' || type === 'time');
+/** A date or a time is a serial number of days. `undefined` if the cell holds neither those nor a number. */
+export function storedNumber(
+  attributes: Attributes,
+): { readonly serial: number; readonly isDate: boolean } | undefined {
+  const type = isError(attributes) ? '' : (attributes['office:value-type'] ?? '');
+  const isTemporal = type === 'date' || type === 'time';
+  const stored = attributes[isTemporal ? `office:${type}-value` : 'office:value']?.trim() ?? '';
+  if (stored === '' || !(isTemporal || NUMBERS.has(type))) return undefined;
+  return { serial: isTemporal ? serialOf(stored, false) : Number(stored), isDate: type === 'date' };
 }
 
 function isError(attributes: Attributes): boolean {

@@ -2,20 +2,43 @@
 import { currencyInLocale } from '../../../shared/fields/currencies.ts';
 import type { Attributes, XmlVisitor } from '../workbook/package.ts';
 import { formatOfCode, type NumberFormat } from '../xlsx/number-formats.ts';
+import { dateCode, fractionCode, literal, numberCode, scientificCode } from './number-codes.ts';
+
+/** A data style with all its sections. */
+export interface DataFormat {
+  /** The style as an XLSX format code. */
+  readonly code: string;
+  /** The reader's locale decides the order of day, month and year. */
+  readonly hasLocalOrder: boolean;
+  /** An integer with text between its digits, such as a phone number. LibreOffice may omit its leading zero. */
+  readonly isMask: boolean;
+}
 
 interface DataStyle {
-  /** The style as an XLSX format code. */
+  /** The name of its element. */
+  readonly kind: string;
+  /** Its own section. */
   code: string;
-  /** The style of the first condition, which formats positive numbers. */
-  first?: string | undefined;
-  /** The style that formats negative numbers. */
-  negative?: string | undefined;
+  /** The styles that apply instead, each under a condition such as `>=0`. */
+  readonly maps: { readonly condition: string; readonly style: string }[];
+  readonly hasLocalOrder: boolean;
+  /** `code` tells the kind of its values, but not their text. */
+  isInexact: boolean;
   /** The country of its currency symbol. */
   country?: string | undefined;
 }
 
-const DATA_STYLES = new Set(['number-style', 'currency-style', 'percentage-style', 'date-style', 'time-style']);
-const DIGITS_MAX = 30;
+/** Stands for the currency of whoever saved the file, which only the text of a cell tells. */
+export const SYSTEM_CURRENCY = '[$]';
+const DATA_STYLES = new Set(
+  ['number', 'currency', 'percentage', 'date', 'time', 'text'].map((kind) => `${kind}-style`),
+);
+/** The conditions that an XLSX format code implies. The last is that of a format for all numbers and for text. */
+const USUAL_CONDITIONS = /^(?:>=0|>=?0,<0|>0,<0,=0|<=1\.79\d*E\+308)$/;
+/** An XLSX format code has three sections for numbers. */
+const MAPS_MAX = 3;
+const QUOTED = /"[^"]*"/g;
+const NO_STYLE: DataStyle = { kind: '', code: '', maps: [], hasLocalOrder: false, isInexact: true };
 /** Bounds a chain of parent styles, which may be a cycle. */
 const PARENTS_MAX = 32;
 
@@ -24,8 +47,9 @@ export class Styles implements XmlVisitor {
   readonly #cells = new Map<string, { readonly data: string | undefined; readonly parent: string | undefined }>();
   readonly #hidden = new Set<string>();
   readonly #formats = new Map<string, NumberFormat>();
+  readonly #dataFormats = new Map<string, DataFormat | undefined>();
   #name = '';
-  #style: DataStyle = { code: '' };
+  #style: DataStyle = { ...NO_STYLE, maps: [] };
   #isDuration = false;
   #number: Attributes = {};
   /** Literal text inside the current number, by the count of digits to its right. */
@@ -41,21 +65,26 @@ export class Styles implements XmlVisitor {
       });
     else if (name === 'table-properties' && attributes['table:display'] === 'false') this.#hidden.add(this.#name);
     else if (name === 'embedded-text') this.#position = Number(attributes['number:position']);
-    else if (DATA_STYLES.has(name)) {
-      this.#style = { code: name === 'percentage-style' ? '%' : '' };
-      this.#isDuration = attributes['number:truncate-on-overflow'] === 'false';
-      this.#data.set(this.#name, this.#style);
-    } else if (DATA_STYLES.has(parent)) this.#openPart(name, attributes);
+    else if (DATA_STYLES.has(name)) this.#openStyle(name, attributes);
+    else if (DATA_STYLES.has(parent)) this.#openPart(name, attributes);
   }
 
   close(name: string, text: string, parent: string): void {
-    if (name === 'embedded-text') this.#embedded.set(this.#position, text);
+    const style = this.#style;
+    if (name === 'embedded-text') {
+      this.#embedded.set(this.#position, text);
+      style.isInexact ||= this.#position < 0;
+    }
+    // In a format code, `m` by itself is the month.
+    if (name === 'time-style') style.isInexact ||= !/[hs[]/.test(style.code.replaceAll(QUOTED, ''));
     if (!DATA_STYLES.has(parent)) return;
-    const { country = '' } = this.#style;
+    const { country = '' } = style;
     if (name === 'currency-symbol' && currencyInLocale(text, country) !== undefined)
-      this.#style.code += `[$${text}-${country}]`;
-    else if (name === 'text' || name === 'currency-symbol') this.#style.code += literal(text);
-    else if (name === 'number') this.#style.code += numberCode(this.#number, this.#embedded);
+      style.code += `[$${text}-${country}]`;
+    else if (name === 'currency-symbol' && text === '') style.code += SYSTEM_CURRENCY;
+    else if (name === 'text' && parent === 'percentage-style') style.code += text.split('%').map(literal).join('%');
+    else if (name === 'text' || name === 'currency-symbol') style.code += literal(text);
+    else if (name === 'number') style.code += numberCode(this.#number, this.#embedded);
   }
 
   hides(tableStyle: string | undefined): boolean {
@@ -69,67 +98,80 @@ export class Styles implements XmlVisitor {
   formatOf(cellStyle: string, currency = ''): NumberFormat {
     const id = `${currency} ${cellStyle}`;
     if (!this.#formats.has(id)) {
-      const format = formatOfCode(this.#codeOf(cellStyle) || 'General', true);
+      const format = formatOfCode(codeOf(this.#sectionsOf(cellStyle)) || 'General', true);
       this.#formats.set(id, /^[A-Z]{3}$/.test(currency) ? withCurrency(format, currency) : format);
     }
     return this.#formats.get(id);
   }
 
+  /** Equal arguments give the same object. `undefined` if no format code shows what the style does. */
+  dataFormatOf(cellStyle: string): DataFormat | undefined {
+    if (!this.#dataFormats.has(cellStyle)) {
+      const sections = this.#sectionsOf(cellStyle);
+      const code = codeOf(sections);
+      const bare = code.replaceAll(QUOTED, '"');
+      const isMask = /[#0]"+[#0]/.test(bare) && !/[.,]/.test(bare);
+      const format = { code, isMask, hasLocalOrder: sections[0]?.hasLocalOrder === true };
+      // A condition on a date depends on the file's own day zero.
+      const isExact =
+        sections.length > 0 &&
+        !sections.some(({ isInexact, kind }) => isInexact || (kind === 'date-style' && sections.length > 1));
+      this.#dataFormats.set(cellStyle, isExact ? format : undefined);
+    }
+    return this.#dataFormats.get(cellStyle);
+  }
+
+  #openStyle(kind: string, attributes: Attributes): void {
+    const hasLocalOrder = attributes['number:automatic-order'] === 'true';
+    const hasOwnNames = 'number:language' in attributes || attributes['number:format-source'] === 'language';
+    const hasOwnNumerals = Object.keys(attributes).some((name) => name.includes(':transliteration-'));
+    const isInexact = hasOwnNumerals || (kind === 'date-style' && hasOwnNames);
+    this.#style = { kind, code: '', maps: [], hasLocalOrder, isInexact };
+    this.#isDuration = attributes['number:truncate-on-overflow'] === 'false';
+    this.#data.set(this.#name, this.#style);
+  }
+
   #openPart(name: string, attributes: Attributes): void {
     const style = this.#style;
-    if (name === 'map') {
-      const { 'style:condition': condition, 'style:apply-style-name': applied } = attributes;
-      if (condition === 'value()>=0') style.negative = this.#name;
-      if (condition === 'value()<0' && style.first !== undefined) style.negative = applied;
-      style.first ??= applied;
+    if (name === 'map' && style.maps.length < MAPS_MAX) {
+      const { 'style:condition': condition = '', 'style:apply-style-name': applied = '' } = attributes;
+      style.maps.push({ condition: condition.replaceAll(/value\(\)|\s/g, '').replace('!=', '<>'), style: applied });
     } else if (name === 'currency-symbol') style.country = attributes['number:country'];
     else if (name === 'number') {
       this.#number = attributes;
       this.#embedded = new Map<number, string>();
-    } else if (name === 'scientific-number') style.code += '0E+0';
-    else if (name === 'fraction') style.code += '?/?';
-    else if (name === 'hours' || name === 'minutes' || name === 'seconds') {
-      const letter = name.charAt(0);
-      style.code += this.#isDuration ? `[${letter}]` : letter;
-      this.#isDuration = false;
-      if (digitsOf(attributes['number:decimal-places']) > 0) style.code += '.0';
-    } else if (/^(?:day|month|year|quarter|week)/.test(name)) style.code += 'd';
+    } else if (name === 'scientific-number') style.code += scientificCode(attributes);
+    else if (name === 'fraction') style.code += fractionCode(attributes);
+    else {
+      const code = dateCode(name, attributes, this.#isDuration);
+      style.code += code ?? '';
+      this.#isDuration &&= code === undefined;
+      style.isInexact ||= name === 'map' || (attributes['number:calendar'] ?? 'gregorian') !== 'gregorian';
+    }
   }
 
-  #codeOf(cellStyle: string): string {
+  /** The sections for numbers. The code of each begins with its condition, unless a format code implies that. */
+  #sectionsOf(cellStyle: string): readonly DataStyle[] {
     let style = this.#cells.get(cellStyle);
     for (let step = 0; step < PARENTS_MAX && style?.data === undefined; step += 1)
       style = this.#cells.get(style?.parent ?? '');
     const data = this.#data.get(style?.data ?? '');
-    const sections = [this.#data.get(data?.first ?? '') ?? data, this.#data.get(data?.negative ?? '')];
-    return sections.flatMap((section) => section?.code ?? []).join(';');
+    if (data === undefined) return [];
+    const isUsual = USUAL_CONDITIONS.test(data.maps.map(({ condition }) => condition).join());
+    const mapped = data.maps.map(({ condition, style: name }) => {
+      const section = this.#data.get(name) ?? NO_STYLE;
+      return isUsual ? section : { ...section, code: `[${condition}]${section.code}` };
+    });
+    return data.kind === 'text-style' || mapped.length === MAPS_MAX ? mapped : [...mapped, data];
   }
+}
+
+function codeOf(sections: readonly DataStyle[]): string {
+  return sections.map(({ code }) => code).join(';');
 }
 
 function withCurrency(format: NumberFormat, currency: string): NumberFormat {
   const { amount, unit } = format?.kind === 'amount' ? format : {};
   const shown = unit ?? { before: '', after: ` ${currency}`, isGrouped: false, decimals: amount?.decimals ?? 0 };
   return { kind: 'amount', amount: { ...amount, currency }, unit: { ...shown, currency } };
-}
-
-function numberCode(attributes: Attributes, embedded: ReadonlyMap<number, string>): string {
-  const places = digitsOf(attributes['number:decimal-places']);
-  const isReplaced = attributes['number:decimal-replacement'] === '';
-  const fixed = Math.min(places, digitsOf(attributes['number:min-decimal-places'] ?? (isReplaced ? '0' : `${places}`)));
-  const zeros = digitsOf(attributes['number:min-integer-digits']);
-  const digits = Array.from({ length: zeros }, (_, at) => `0${literal(embedded.get(zeros - at - 1) ?? '')}`).join('');
-  return (
-    (attributes['number:grouping'] === 'true' ? '#,##' : zeros === 0 ? '#' : '') +
-    digits +
-    (places === 0 ? '' : `.${'0'.repeat(fixed).padEnd(places, '#')}`) +
-    ','.repeat(digitsOf(Math.ceil(Math.log10(Number(attributes['number:display-factor'])) / 3)))
-  );
-}
-
-function digitsOf(attribute: string | number | undefined): number {
-  return Math.min(DIGITS_MAX, Math.max(0, Math.trunc(Number(attribute)) || 0));
-}
-
-function literal(text: string): string {
-  return text === '' ? '' : `"${text.replaceAll('"', '"\\""')}"`;
 }

@@ -3,20 +3,24 @@ import { isEmpty } from '../../../shared/fields/cell.ts';
 import { checkCharacters, referenceOf, type Range } from '../workbook/grid.ts';
 import { computesValue, hidesAddress, hidesLinkFormula, Omissions } from '../workbook/omissions.ts';
 import type { Attributes, XmlVisitor } from '../workbook/package.ts';
-import { cellValue, holdsNumber, type CellValue } from './cells.ts';
-import type { Styles } from './styles.ts';
+import { cellValue, storedNumber, type CellValue } from './cells.ts';
+import type { DataFormat, Styles } from './styles.ts';
 
 /** `count` equal cells from the zero-based `column` on. */
-interface CellRun extends CellValue {
+export interface CellRun extends CellValue {
   readonly column: number;
   readonly count: number;
   /** Only with `keepsFormulas`, which also keeps the cells whose result is empty. */
   readonly formula: string | undefined;
   readonly isComputed: boolean;
+  /** Only with `keepsFormulas`: the size of the range that an array formula fills. */
+  readonly matrix?: { readonly rows: number; readonly columns: number };
   /** Only with `onRow`: the text that the saving program displayed. */
   readonly shown?: string | undefined;
-  /** Only with `onRow`: the cell holds a number, a date or a time. */
-  readonly isNumber?: boolean;
+  /** Only with `onRow`, for a number, a date or a time. */
+  readonly number?:
+    | { readonly serial: number; readonly isDate: boolean; readonly format: DataFormat | undefined }
+    | undefined;
 }
 
 /** `count` equal rows from the one-based `row` on. */
@@ -168,7 +172,8 @@ export class TableReader implements XmlVisitor {
         count,
         formula,
         isComputed: computesValue(attributes['table:formula']),
-        ...(this.#options.onRow && { shown, isNumber: holdsNumber(attributes) }),
+        ...(formula !== undefined && matrixOf(attributes)),
+        ...(this.#options.onRow && { shown, number: this.#numberOf(attributes, style) }),
       });
       const height = countOf(attributes['table:number-rows-spanned']);
       if (height > 1) merges.push({ first: { row, column }, last: { row: row + height - 1, column } });
@@ -178,6 +183,11 @@ export class TableReader implements XmlVisitor {
     }
     this.#column += count;
     this.#cell = undefined;
+  }
+
+  #numberOf(attributes: Attributes, style: string): CellRun['number'] {
+    const number = storedNumber(attributes);
+    return number && { ...number, format: this.#styles.dataFormatOf(style) };
   }
 
   #columnStyle(): string | undefined {
@@ -194,6 +204,11 @@ export class TableReader implements XmlVisitor {
   #reference(): string {
     return referenceOf({ row: this.#row.row, column: this.#column });
   }
+}
+
+function matrixOf(attributes: Attributes): Pick<CellRun, 'matrix'> {
+  const { 'table:number-matrix-rows-spanned': rows, 'table:number-matrix-columns-spanned': columns } = attributes;
+  return (rows ?? columns) === undefined ? {} : { matrix: { rows: countOf(rows), columns: countOf(columns) } };
 }
 
 function countOf(attribute: string | undefined): number {

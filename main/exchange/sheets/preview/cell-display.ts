@@ -1,99 +1,106 @@
-/** Applies the number formats of an XLSX file, which stores no displayed text. */
+/** The displayed text of a workbook's cells. Where a format is unknown, it is the plain value that the import reads. */
 import * as numfmt from 'numfmt';
-import { cellToText } from '../../../shared/fields/cell.ts';
+import { cellToText, type Cell } from '../../../shared/fields/cell.ts';
+import type { CellRun } from '../ods/tables.ts';
+import { SYSTEM_CURRENCY, type DataFormat } from '../ods/styles.ts';
+import { serialOf } from '../workbook/dates.ts';
+import { DisplayLocale } from '../workbook/display-locale.ts';
+import { NumberText, plainNumber } from '../workbook/number-text.ts';
 import type { CellContext, WorksheetCell } from '../xlsx/cells.ts';
-import { codeOf, type DeclaredFormat } from '../xlsx/number-formats.ts';
+import { builtInCode, type DeclaredFormat } from '../xlsx/number-formats.ts';
+
+type Display = readonly [text: string, isNumber: boolean];
 
 /** The built-in formats that follow the system's short date. */
 const SHORT_DATE_ID = 14;
 const SHORT_DATE_TIME_ID = 22;
-/** The days from the start of the 1900 date system to that of the 1904 system. */
-const DAYS_TO_1904 = 1_462;
-const UNIX_EPOCH_SERIAL = 25_569;
-const DAY_MS = 86_400_000;
-/** The precision of spreadsheets. */
-const DIGITS = 15;
-/** A smaller number with many digits is shown with an exponent. */
-const TINY = 1e-4;
+/** Each program fills these built-in formats with the currency of its own system. */
+const CURRENCY_IDS: readonly number[] = [5, 6, 7, 8, 42, 44];
+const TEMPORAL_KINDS: readonly unknown[] = ['date', 'time', 'duration'];
+const CURRENCY_SYMBOL = /\p{L}{0,3}\p{Sc}|\p{L}{1,4}\.?/u;
+const NUMERIC_DATE = /^(d{1,2}|m{1,2}|y+)"[^"]+"(d{1,2}|m{1,2})"[^"]+"(d{1,2}|y+)(?![dy])/;
 
-interface Style {
-  /** `undefined` for `General`, and for a code that is invalid. */
-  readonly code: string | undefined;
-  readonly isDate: boolean;
-}
-
-export class CellDisplay {
+export class XlsxDisplay {
   readonly #context: CellContext;
-  readonly #locale: string;
-  readonly #decimalMark: string;
-  readonly #styles = new Map<number, Style>();
+  readonly #locale: DisplayLocale;
+  /** By the id of the format. */
+  readonly #formats = new Map<number, NumberText>();
 
   constructor(context: CellContext, locale: string) {
     this.#context = context;
-    this.#locale = numfmt.getLocale(locale) ? locale : 'en-US';
-    this.#decimalMark = numfmt.getLocale(this.#locale)?.decimal ?? '.';
+    this.#locale = new DisplayLocale(locale);
   }
 
-  of({ type, style, stored, text, value }: WorksheetCell): readonly [text: string, isNumber: boolean] {
-    const { code, isDate } = this.#styleOf(style);
-    if (text !== undefined) return [code?.includes('@') === true ? this.#format(code, text) : text, false];
+  of({ type, style, stored, text, value }: WorksheetCell): Display {
+    const format = this.#formatOf(this.#context.declaredFormats[style] ?? { id: 0, customCode: undefined });
+    if (text !== undefined) return [format.ofText(text), false];
     if (typeof value === 'boolean') return [String(value).toUpperCase(), false];
-    const number = type === 'd' ? serialOf(stored, code) : type === 'n' && stored !== '' ? Number(stored) : NaN;
-    if (!Number.isFinite(number)) return [cellToText(value), type === 'd'];
-    if (code === undefined || code === '@') return [this.#general(number), true];
-    const offset = isDate && type === 'n' && this.#context.is1904 ? DAYS_TO_1904 : 0;
-    // Spaces around a number only align it.
-    return [this.#format(code, number + offset).trim(), true];
-  }
-
-  #format(code: string, value: number | string): string {
-    return numfmt.format(code, value, { locale: this.#locale, throws: false });
-  }
-
-  /** Shows all digits. numfmt's `General` fits a number into 11 characters, so a copied barcode would lose digits. */
-  #general(number: number): string {
-    const rounded = Number.isSafeInteger(number) ? number : Number(number.toPrecision(DIGITS));
-    const size = Math.abs(rounded);
-    const isTiny = size < TINY && Number(rounded.toFixed(DIGITS)) !== rounded;
-    const isHuge = size >= 10 ** DIGITS && !Number.isSafeInteger(rounded);
-    return (isTiny || isHuge ? rounded.toExponential() : String(rounded))
-      .replace(/e([-+])(\d+)/, (_, sign: string, digits: string) => `E${sign}${digits.padStart(2, '0')}`)
-      .replace('.', this.#decimalMark);
-  }
-
-  #styleOf(index: number): Style {
-    let style = this.#styles.get(index);
-    if (style === undefined) {
-      const code = this.#codeOf(this.#context.declaredFormats[index]);
-      const isUsable = !/^(?:general)?$/i.test(code) && numfmt.isValidFormat(code);
-      style = { code: isUsable ? code : undefined, isDate: this.#context.formats[index]?.kind === 'date' };
-      this.#styles.set(index, style);
+    if (type === 'd') {
+      const serial = serialOf(stored, this.#context.is1904);
+      const isFormatted = Number.isFinite(serial) && TEMPORAL_KINDS.includes(this.#context.formats[style]?.kind);
+      return [(isFormatted ? format.ofNumber(serial) : undefined) ?? cellToText(value), true];
     }
-    return style;
+    const number = type === 'n' && stored !== '' ? Number(stored) : NaN;
+    if (!Number.isFinite(number)) return [cellToText(value), false];
+    return [format.ofNumber(number) ?? plainText(value, this.#locale), true];
   }
 
-  #codeOf(format: DeclaredFormat | undefined): string {
-    if (format === undefined) return '';
-    if (format.customCode === undefined && format.id === SHORT_DATE_ID) return shortDateCode(this.#locale);
-    if (format.customCode === undefined && format.id === SHORT_DATE_TIME_ID)
-      return `${shortDateCode(this.#locale)} h:mm`;
-    return codeOf(format);
+  #formatOf({ id, customCode }: DeclaredFormat): NumberText {
+    let format = this.#formats.get(id);
+    if (format === undefined) {
+      format = new NumberText(customCode ?? this.#builtInCode(id), this.#locale, this.#context.is1904);
+      this.#formats.set(id, format);
+    }
+    return format;
+  }
+
+  /** Under `@`, a number is shown as its plain value. */
+  #builtInCode(id: number): string {
+    if (id === SHORT_DATE_ID) return this.#locale.shortDateCode();
+    if (id === SHORT_DATE_TIME_ID) return `${this.#locale.shortDateCode()} ${builtInCode(20, this.#locale.id)}`;
+    if (CURRENCY_IDS.includes(id) && numfmt.getLocale(this.#locale.id)?.currency !== '$') return '@';
+    return builtInCode(id, this.#locale.id) ?? '@';
   }
 }
 
-/** The serial number of an ISO 8601 date, if a format can display it. */
-function serialOf(iso: string, code: string | undefined): number {
-  return code === undefined ? NaN : UNIX_EPOCH_SERIAL + Date.parse(/T[\d:.]+$/.test(iso) ? `${iso}Z` : iso) / DAY_MS;
+export class OdsDisplay {
+  readonly #locale: DisplayLocale;
+  readonly #formats = new Map<string, NumberText>();
+
+  constructor(locale: string) {
+    this.#locale = new DisplayLocale(locale);
+  }
+
+  /** The file's own text of a number has the separators of whoever saved it, and may lack the sign. */
+  of({ value, shown, number }: CellRun): Display {
+    if (number === undefined || typeof value === 'boolean') return [shown ?? cellToText(value), number !== undefined];
+    const { serial, format, isDate } = number;
+    if (format?.isMask === true && serial > 0 && shown !== undefined) return [shown.trim(), true];
+    const isFormatted = Number.isFinite(serial) && format !== undefined;
+    const text = isFormatted ? this.#formatOf(format, shown).ofNumber(serial) : undefined;
+    const isSavedTextClear = isDate && format?.hasLocalOrder !== true;
+    return [text ?? (isSavedTextClear ? shown?.trim() : undefined) ?? plainText(value, this.#locale), true];
+  }
+
+  #formatOf({ code, hasLocalOrder }: DataFormat, shown = ''): NumberText {
+    const symbol = code.includes(SYSTEM_CURRENCY) ? (CURRENCY_SYMBOL.exec(shown)?.[0] ?? '') : '';
+    const id = `${hasLocalOrder} ${symbol} ${code}`;
+    let text = this.#formats.get(id);
+    if (text === undefined) {
+      const ordered = hasLocalOrder ? this.#inLocalOrder(code) : code;
+      text = new NumberText(ordered.split(SYSTEM_CURRENCY).join(`[$${symbol}]`), this.#locale);
+      this.#formats.set(id, text);
+    }
+    return text;
+  }
+
+  #inLocalOrder(code: string): string {
+    const [date = '', ...parts] = NUMERIC_DATE.exec(code) ?? [];
+    const [day, month, year] = ['d', 'm', 'y'].map((letter) => parts.find((part) => part.startsWith(letter)));
+    return day && month && year ? this.#locale.shortDateCode({ day, month, year }) + code.slice(date.length) : code;
+  }
 }
 
-function shortDateCode(locale: string): string {
-  const [tag] = /^[a-z]{2,3}(?:-[A-Z]{2}\b)?/.exec(locale) ?? ['en-US'];
-  const options = { dateStyle: 'short', calendar: 'gregory', numberingSystem: 'latn', timeZone: 'UTC' } as const;
-  return new Intl.DateTimeFormat(tag, options)
-    .formatToParts(0)
-    .map(({ type, value }) => {
-      if (type === 'year') return 'yyyy';
-      return type === 'day' || type === 'month' ? type.charAt(0).repeat(value.length) : `"${value}"`;
-    })
-    .join('');
+function plainText(value: Cell, locale: DisplayLocale): string {
+  return typeof value === 'number' ? plainNumber(value, locale) : cellToText(value);
 }

@@ -10,7 +10,7 @@ import { isWorkbook } from '../signature.ts';
 import { Package } from '../workbook/package.ts';
 import { CellReader } from '../xlsx/cells.ts';
 import { readWorkbookPart } from '../xlsx/read-xlsx.ts';
-import { CellDisplay } from './cell-display.ts';
+import { OdsDisplay, XlsxDisplay } from './cell-display.ts';
 import { CELLS_MAX, PAGE_CELLS, Pager, ROWS_MAX } from './pager.ts';
 
 export interface PreviewJob {
@@ -69,7 +69,7 @@ async function readXlsx(archive: Package, job: PreviewJob, pager: Pager): Promis
   const { entries, context } = await readWorkbookPart(archive, { listsCharts: true });
   const firstVisible = entries.findIndex(({ isHidden, isChart }) => !isHidden && !isChart);
   const sheet = job.sheet ?? Math.max(0, firstVisible);
-  const display = new CellDisplay(context, job.locale);
+  const display = new XlsxDisplay(context, job.locale);
   const reader = new CellReader(context, (cell) => pager.add([cell.row - 1, cell.column, ...display.of(cell)]));
   const part = entries[sheet]?.part;
   if (part !== undefined)
@@ -96,6 +96,7 @@ async function findDrawing(archive: Package, sheetPart: string): Promise<boolean
 /** All sheets are in one part, so only a reading to its end finds all their names. */
 async function readOds(archive: Package, job: PreviewJob, pager: Pager): Promise<Sheets> {
   const sheets: OdsTable[] = [];
+  const display = new OdsDisplay(job.locale);
   let { sheet } = job;
   let hasDrawings = false;
   await readTables(archive, {
@@ -105,7 +106,7 @@ async function readOds(archive: Package, job: PreviewJob, pager: Pager): Promise
       sheets.push(table);
     },
     onRow(run, table) {
-      if (table === sheets[sheet ?? -1]) addRun(run, pager);
+      if (table === sheets[sheet ?? -1]) addRun(run, display, pager);
     },
     onDrawing(table) {
       hasDrawings ||= table === sheets[sheet ?? -1];
@@ -116,15 +117,15 @@ async function readOds(archive: Package, job: PreviewJob, pager: Pager): Promise
 }
 
 /** Each step adds a cell, so the pager's limits end the loops, however many repeats the file declares. */
-function addRun(run: RowRun, pager: Pager): void {
+function addRun(run: RowRun, display: OdsDisplay, pager: Pager): void {
   const cells = run.cells
-    .map(({ column, count, value, shown, isNumber }) => ({ column, count, isNumber, text: shown ?? cellToText(value) }))
-    .filter(({ text }) => text.trim() !== '');
+    .map((cell) => ({ column: cell.column, count: cell.count, shown: display.of(cell) }))
+    .filter(({ shown: [text] }) => text.trim() !== '');
   if (cells.length === 0) return;
   for (let row = run.row; row < run.row + run.count; row += 1)
-    for (const { column, count, text, isNumber = false } of cells)
+    for (const { column, count, shown } of cells)
       for (let step = 0; step < count; step += 1) {
         if (pager.isFull) return;
-        pager.add([row - 1, column + step, isNumber ? text.trim() : text, isNumber]);
+        pager.add([row - 1, column + step, ...shown]);
       }
 }

@@ -51,6 +51,17 @@ export function fromDuration(text: string, format: TimeFormat): Cell {
   return ms === undefined || ms < 0 ? fromIso(text, format) : fromSerial(ms / DAY_MS, format, false);
 }
 
+/** The serial number of an ISO 8601 date, time or duration. `NaN` for other text, and for a date without one. */
+export function serialOf(text: string, is1904: boolean): number {
+  const duration = durationMs(text);
+  if (duration !== undefined) return duration / DAY_MS;
+  const [match, date, ...clock] = ISO_DATE_TIME.exec(text) ?? [];
+  if (!match) return NaN;
+  if (date === undefined) return msOf(clock) / DAY_MS;
+  const serial = (Date.parse(date) + msOf(clock) - (is1904 ? EPOCH_1904_MS : EPOCH_1900_MS)) / DAY_MS;
+  return serial >= (is1904 ? 0 : FALSE_LEAP_DAY + 1) ? serial : NaN;
+}
+
 function durationMs(text: string): number | undefined {
   const [match, sign, days = 0, ...parts] = ISO_DURATION.exec(text) ?? [];
   const ms = (Number(days) * DAY_MS + msOf(parts)) * (sign === undefined ? 1 : -1);

@@ -33,6 +33,8 @@ export interface WorksheetCell extends GridCell {
   readonly formula: string | undefined;
   /** Identifies a formula that several cells share. Only the first of them has its text. */
   readonly sharedId: string | undefined;
+  /** The range that the cell's array formula or data table fills. Its other cells have only a value. */
+  readonly filled: Range | undefined;
 }
 
 const REFERENCE = /^\$?([A-Za-z]{1,3})\$?(\d{1,10})$/;
@@ -47,7 +49,7 @@ export class CellReader implements XmlVisitor {
   #attributes: Attributes = {};
   #stored: string | undefined;
   #formula: string | undefined;
-  #sharedId: string | undefined;
+  #formulaAttributes: Attributes = {};
 
   constructor(context: CellContext, onCell: (cell: WorksheetCell) => void) {
     this.#context = context;
@@ -66,8 +68,8 @@ export class CellReader implements XmlVisitor {
       this.#attributes = attributes;
       this.#stored = undefined;
       this.#formula = undefined;
-      this.#sharedId = undefined;
-    } else if (name === 'f' && parent === 'c') this.#sharedId = attributes.si;
+      this.#formulaAttributes = {};
+    } else if (name === 'f' && parent === 'c') this.#formulaAttributes = attributes;
     else this.#inline.open(name);
   }
 
@@ -87,6 +89,7 @@ export class CellReader implements XmlVisitor {
     const value = isCode ? formatCode(stored, format) : this.#value(type, stored, format, text);
     const isKept = this.#context.keepsFormulas === true && this.#formula !== undefined;
     if ((value === null || value === '') && !isKept) return;
+    const { t: formulaType, si: sharedId, ref = '', r1, r2 = '' } = this.#formulaAttributes;
     this.#onCell({
       row: this.#row,
       column: this.#column,
@@ -97,8 +100,9 @@ export class CellReader implements XmlVisitor {
       text,
       unpadded: isCode ? stored : undefined,
       ...describeNumber(value, format),
-      formula: this.#formula,
-      sharedId: this.#sharedId,
+      formula: formulaType === 'dataTable' ? `TABLE(${r1},${r2})` : this.#formula,
+      sharedId,
+      filled: formulaType === 'array' || formulaType === 'dataTable' ? rangeOf(ref) : undefined,
     });
   }
 

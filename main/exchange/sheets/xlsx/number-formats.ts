@@ -6,6 +6,9 @@ import type { TimeFormat } from '../workbook/dates.ts';
 import type { Cell } from '../../../shared/fields/cell.ts';
 import { currencyInLocale, currencyOf, signIn } from '../../../shared/fields/currencies.ts';
 import type { GridCell } from '../workbook/grid.ts';
+import { DisplayLocale } from '../workbook/display-locale.ts';
+import { DIGITS, LITERALS, sectionsOf, type Tokens } from '../workbook/format-sections.ts';
+import { CODE_CHARS_MAX, NumberText } from '../workbook/number-text.ts';
 import type { Package } from '../workbook/package.ts';
 
 /** A code with leading zeros, such as `"D-"00000`. */
@@ -20,10 +23,10 @@ interface NumericFormat {
   readonly kind: 'amount';
   readonly amount?: AmountFormat | undefined;
   readonly unit?: UnitFormat | undefined;
-  /** A format code with optional digits that can add a leading zero, such as `0#" "##`. */
-  readonly mask?: string;
-  /** The format code, if it can display a sign or word. It applies if there is no `unit`. */
-  readonly signed?: string | undefined;
+  /** A format with optional digits that can add a leading zero, such as `0#" "##`. */
+  readonly mask?: NumberText;
+  /** The format, if it can display a sign or word. It applies if there is no `unit`. */
+  readonly signed?: NumberText | undefined;
   /** The displayed digits are not the stored ones, as in `10%` or `2M`. */
   readonly isScaled?: true;
 }
@@ -34,8 +37,6 @@ export interface DeclaredFormat {
   readonly customCode: string | undefined;
 }
 
-type Tokens = ReturnType<typeof numfmt.tokenize>;
-
 /** `undefined` for a plain number. */
 export type NumberFormat = TimeFormat | CodeFormat | NumericFormat | undefined;
 
@@ -44,25 +45,19 @@ const LOCALE_DATES: readonly number[] = [
   27, 28, 29, 30, 31, 34, 35, 36, 50, 51, 52, 53, 54, 55, 56, 57, 58, 71, 72, 73, 74, 77, 81,
 ];
 const LOCALE_TIMES: readonly number[] = [32, 33, 75, 76, 78, 80];
+const THAI_DURATION = 79;
+/** The common formats that the Thai ones for numbers repeat. */
+const THAI_NUMBERS: Readonly<Record<number, number>> = { 59: 1, 60: 2, 61: 3, 62: 4, 67: 9, 68: 10, 69: 12, 70: 13 };
 /** LibreOffice's codes for the week, the quarter and the weekday. */
 const LIBREOFFICE_DATE_CODES = /WW|QQ?|N{2,4}/g;
 /** LibreOffice's modifiers for numerals and calendars. They change only how a value is shown. */
 const LIBREOFFICE_MODIFIERS = /\[(?:NatNum|~)[^[\]]*\]/gi;
-/** A generous bound: Excel allows 255 characters in a format code. */
-const CODE_CHARS_MAX = 2_048;
-const LITERALS: readonly string[] = [
-  numfmt.TOKEN_STRING,
-  numfmt.TOKEN_ESCAPED,
-  numfmt.TOKEN_SPACE,
-  numfmt.TOKEN_MINUS,
-  numfmt.TOKEN_PLUS,
-  numfmt.TOKEN_SLASH,
-  numfmt.TOKEN_PAREN,
-  numfmt.TOKEN_CHAR,
-];
+/** Later built-in formats belong to East Asian and Thai locales. */
+const COMMON_ID_MAX = 49;
+/** Imported text has the same separators on every device. */
+const IMPORT_LOCALE = new DisplayLocale('en-US');
 
 const NOT_AMOUNTS: readonly string[] = [numfmt.TOKEN_PERCENT, numfmt.TOKEN_EXP];
-const DIGITS: readonly string[] = [numfmt.TOKEN_ZERO, numfmt.TOKEN_HASH, numfmt.TOKEN_QMARK, numfmt.TOKEN_GENERAL];
 const DECIMALS_MAX = 15;
 
 /** The number format of each cell style, indexed by a cell's `s` attribute. */
@@ -85,10 +80,11 @@ export function numberFormatsOf(declared: readonly DeclaredFormat[]): readonly N
   return declared.map(({ id }) => formats.get(id));
 }
 
-/** A code that is too long to parse counts as `General`. */
-export function codeOf({ id, customCode }: DeclaredFormat): string {
-  const code = customCode?.replace(LIBREOFFICE_MODIFIERS, '') ?? numfmt.getFormatFromId(id) ?? 'General';
-  return code.length > CODE_CHARS_MAX ? 'General' : code;
+/** `undefined` if the id is unassigned, or if its code depends on the system of whoever saved the file. */
+export function builtInCode(id: number, locale?: string): string | undefined {
+  const common = THAI_NUMBERS[id] ?? id;
+  const isCommon = common <= COMMON_ID_MAX && !LOCALE_DATES.includes(id) && !LOCALE_TIMES.includes(id);
+  return isCommon ? numfmt.getFormatFromId(common, locale) : undefined;
 }
 
 /** Digits fill the pattern from its end; surplus digits go to its first place. */
@@ -100,7 +96,7 @@ export function formatCode(digits: string, { pattern }: CodeFormat): string {
   return pattern.map((part) => part ?? filling.next().value).join('');
 }
 
-/** @param shown The cell's text, if the file stores it. */
+/** @param shown The cell's text, if the file stores it. Its leading zeros may be missing from the saved format. */
 export function describeNumber(
   value: Cell,
   format: NumberFormat,
@@ -108,19 +104,19 @@ export function describeNumber(
 ): Pick<GridCell, 'amountFormat' | 'display'> {
   if (format?.kind !== 'amount' || typeof value !== 'number') return { amountFormat: undefined, display: undefined };
   const { amount, unit, mask, signed, isScaled } = format;
-  const textBy = (code: string | undefined): string =>
-    shown ?? (code === undefined ? '' : numfmt.format(code, value, { throws: false }));
-  const display = unit ?? signedText(textBy(signed), value);
+  const display = unit ?? signedText(signed?.ofNumber(value) ?? shown ?? '', value);
   if (amount !== undefined || unit?.after || isScaled || value <= 0) return { amountFormat: amount, display };
-  const text = textBy(mask);
+  const text = shown?.trim() ?? mask?.ofNumber(value) ?? '';
   const isPadded = /^0+(\d+)$/.exec(text.replace(/\D/g, ''))?.[1] === String(value);
-  return { amountFormat: undefined, display: isPadded ? text.trim() : display };
+  return { amountFormat: undefined, display: isPadded ? text : display };
 }
 
 function formatOf({ id, customCode }: DeclaredFormat): NumberFormat {
   if (customCode === undefined && LOCALE_DATES.includes(id)) return { kind: 'date' };
   if (customCode === undefined && LOCALE_TIMES.includes(id)) return { kind: 'time' };
-  return formatOfCode(codeOf({ id, customCode }), customCode !== undefined);
+  if (customCode === undefined && id === THAI_DURATION) return { kind: 'duration' };
+  const code = customCode?.replace(LIBREOFFICE_MODIFIERS, '') ?? builtInCode(id) ?? 'General';
+  return formatOfCode(code, customCode !== undefined);
 }
 
 /** @param isCustom The workbook spells out the code, so its currency is known. */
@@ -161,7 +157,7 @@ function numericFormat(code: string, all: Tokens, isCustom: boolean): NumberForm
   const hasSign = all.some(
     (token) => token.type === numfmt.TOKEN_PERCENT || (isCustom && wordsIn(literalOf(token) ?? '').length > 0),
   );
-  const signed = hasSign ? code : undefined;
+  const signed = hasSign ? new NumberText(code, IMPORT_LOCALE) : undefined;
   const scaled = { kind: 'amount', signed, isScaled: true } as const;
   if (tokens.some(({ type }) => NOT_AMOUNTS.includes(type))) return scaled;
   const unit = isCustom ? signedUnitFormat(all) : undefined;
@@ -172,7 +168,7 @@ function numericFormat(code: string, all: Tokens, isCustom: boolean): NumberForm
   const currency = unit?.currency ?? (sign && currencyOf(sign));
   const amount = { ...(decimals > 0 && decimals <= DECIMALS_MAX && { decimals }), ...(currency && { currency }) };
   if (Object.keys(amount).length > 0) return { kind: 'amount', amount, unit, signed };
-  return { kind: 'amount', unit, signed, ...(isMask(tokens) && { mask: code }) };
+  return { kind: 'amount', unit, signed, ...(isMask(tokens) && { mask: new NumberText(code, IMPORT_LOCALE) }) };
 }
 
 function firstSection(tokens: Tokens): Tokens {
@@ -197,10 +193,10 @@ function signedUnitFormat(all: Tokens): UnitFormat | undefined {
   const shown = unitFormat(first);
   if (shown === undefined) return undefined;
   const unit = { ...shown, before: shown.before.replace(/^[\s+-]+/, '') };
-  const negative = unitFormat(firstSection(all.slice(first.length + 1)));
-  if (negative === undefined || all.some(({ type }) => type === numfmt.TOKEN_CONDITION)) return unit;
-  const marksOf = ({ before, after }: UnitFormat): string => (before + after).replace(/\s/g, '');
-  return marksOf(negative) === marksOf(unit) ? unit : { ...unit, negative };
+  const [, section] = sectionsOf(all).numbers;
+  if (section?.marksSign !== true || all.some(({ type }) => type === numfmt.TOKEN_CONDITION)) return unit;
+  const negative = unitFormat(section.tokens);
+  return negative === undefined ? unit : { ...unit, negative };
 }
 
 function unitFormat(tokens: Tokens): UnitFormat | undefined {

@@ -293,3 +293,32 @@ test('the filled rows and cells of all sheets count towards the limit', async ()
   const wide = column.slice(0, cells / 1_000 + 1).map(() => column.slice(0, 1_000).join('|'));
   assert.equal(await isTooLarge(workbookWith({ A: wide })), true);
 });
+
+test('the results of an array formula are no edits', async () => {
+  const array = (end: number, result: number): string => `<f t="array" ref="C2:D${end}">A2:B3*2</f><v>${result}</v>`;
+  const xlsx = (price: number, ...spilled: readonly string[]): Sheets => ({
+    S: ['A|B|C|D|E', `1|2|${array(3 + spilled.length, 2)}|4|x`, `3|${price}|6|${price * 2}|y`, ...spilled, '||9'],
+  });
+  const cell = (value: number, more = ''): string =>
+    `<table:table-cell office:value-type="float" office:value="${value}" ${more}/>`;
+  const matrix =
+    'table:formula="of:=[.A1:.A2]*2" table:number-matrix-rows-spanned="2" table:number-matrix-columns-spanned="1"';
+  const ods = (price: number, below: number): Uint8Array => {
+    const rows = [cell(1) + cell(2, matrix), cell(price) + cell(price * 2), cell(7) + cell(below)];
+    const table = rows.map((row) => `<table:table-row>${row}</table:table-row>`).join('');
+    return zipWith({
+      'content.xml': `<office:document-content><office:body><office:spreadsheet><table:table table:name="S">${table}</table:table></office:spreadsheet></office:body></office:document-content>`,
+    });
+  };
+  assert.partialDeepStrictEqual(await compare([xlsx(4), xlsx(5), xlsx(4, '||8|')]), {
+    changes: ['cell S/y/B B3: 4→5 by 0'],
+    results: ['cell S/y/D D3: 8→10 by 0', 'cell S/C C4: →8 by 1'],
+    totals: { changes: 1, results: 2 },
+  });
+  assert.equal((await compare([xlsx(4), xlsx(5), xlsx(4, '||8|')], 1)).totals.changes, 1);
+  assert.deepEqual(await compare([ods(4, 9), ods(5, 9), ods(4, 3)]), {
+    changes: ['cell S A2: 4→5 by 0', 'cell S B3: 9→3 by 1'],
+    results: ['cell S B2: 8→10 by 0'],
+    totals: { changes: 2, results: 1 },
+  });
+});

@@ -1,48 +1,20 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { deserialize } from 'node:v8';
 import { strToU8, unzipSync, zipSync } from 'fflate';
-import type { ShownCell } from '../../../../../main/contract/index.ts';
 import { PAGE_CELLS, Pager, ROWS_MAX } from '../../../../../main/exchange/sheets/preview/pager.ts';
 import { FIRST_PAGES_MAX, SheetPreviews } from '../../../../../main/exchange/sheets/preview/previews.ts';
-import { readPreview, type PreviewJob } from '../../../../../main/exchange/sheets/preview/read-preview.ts';
 import { testScope } from '../../../../virtual-time.ts';
 import { zipWith } from '../file-text/documents.ts';
+import { formatted, gridWorkbook, preview } from './format-grid.ts';
 import { workbookWith } from './formula-workbook.ts';
-
-async function preview(file: Uint8Array | string, options: Partial<PreviewJob> = {}) {
-  const bytes = Uint8Array.from(Buffer.from(file));
-  const job = { bytes, contentType: 'text/csv', sheet: undefined, locale: 'en-US', isFirstOnly: false, ...options };
-  const read = await readPreview(job);
-  const cells = read.pages.flatMap((page) => deserialize(new Uint8Array(page)) as ShownCell[]);
-  return { ...read, cells, texts: cells.map(([, , text]) => text) };
-}
-
-/** @param formats A code or a built-in id for each style. */
-function formatted(rows: string, formats: readonly (string | number)[] = [], properties = ''): Uint8Array {
-  const parts = unzipSync(workbookWith({ One: [] }));
-  const codes = formats.map((code, at) =>
-    typeof code === 'string' ? `<numFmt numFmtId="${164 + at}" formatCode='${code}'/>` : '',
-  );
-  const styles = formats.map((code, at) => `<xf numFmtId="${typeof code === 'string' ? 164 + at : code}"/>`);
-  const book = Buffer.from(parts['xl/workbook.xml'] ?? '').toString();
-  return zipSync({
-    ...parts,
-    'xl/workbook.xml': strToU8(book.replace('<sheets>', `<workbookPr ${properties}/><sheets>`)),
-    'xl/sheet0.xml': strToU8(`<worksheet><sheetData>${rows}</sheetData></worksheet>`),
-    'xl/styles.xml': strToU8(
-      `<styleSheet><numFmts>${codes.join('')}</numFmts><cellXfs>${styles.join('')}</cellXfs></styleSheet>`,
-    ),
-  });
-}
 
 const ods = (tables: string): Uint8Array =>
   zipWith({
     'content.xml': `<office:document-content><office:automatic-styles><style:style style:name="h"><style:table-properties table:display="false"/></style:style></office:automatic-styles><office:body><office:spreadsheet>${tables}</office:spreadsheet></office:body></office:document-content>`,
   });
 const odsRows = (text: string, rows = 1, columns = 1): string =>
-  `<table:table-row table:number-rows-repeated="${rows}"><table:table-cell table:number-columns-repeated="${columns}" office:value-type="float" office:value="1"><text:p>${text}</text:p></table:table-cell></table:table-row>`;
+  `<table:table-row table:number-rows-repeated="${rows}"><table:table-cell table:number-columns-repeated="${columns}" office:value-type="string"><text:p>${text}</text:p></table:table-cell></table:table-row>`;
 
 test('an XLSX number is shown in its format and locale', async () => {
   const cases = [
@@ -70,6 +42,36 @@ test('an XLSX number is shown in its format and locale', async () => {
       (await preview(file, { locale })).texts,
       cases.map((expected) => expected[at]),
     );
+});
+
+test('a negative number keeps its sign, and every number has the separators of the window', async () => {
+  const cases = [
+    [-15 / 1_440, '[h]:mm', '-0:15', '-0:15'],
+    [-140 / 24, String.raw`[h]:mm;[Red]\-[h]:mm`, '-140:00', '-140:00'],
+    [-80, '0.00;[Red]0.00', '-80.00', '-80,00'],
+    [1_250, '#,##0 [$€-407]', '1,250 €', '1.250 €'],
+    [-15 / 1_440, 'mm:ss', '-15:00', '-15:00'],
+    [-0.5, String.raw`[>0]0.0;\-0.0`, '-0.5', '-0,5'],
+    [1_500, '0.0#,"K"', '1.5K', '1,5K'],
+    [1.5, 'd" days "h:mm', '1 days 12:00', '1 days 12:00'],
+    [1.5, 200, '1.5', '1,5'],
+  ] as const;
+  const file = gridWorkbook(cases.map(([value, format]) => ({ format, values: [value] })));
+  const textsIn = async (locale: string) => (await preview(file, { locale })).texts;
+  assert.deepEqual(
+    await textsIn('en-US'),
+    cases.map(([, , english]) => english),
+  );
+  assert.deepEqual(
+    await textsIn('de-DE'),
+    cases.map(([, , , german]) => german),
+  );
+  for (const [locale, text] of [
+    ['es-419', '-80.00'],
+    ['en-ZA', '-80,00'],
+    ['et', '-80,00'],
+  ] as const)
+    assert.equal((await textsIn(locale))[2], text);
 });
 
 test('dates of the 1904 system and ISO dates keep their day', async () => {
