@@ -9,7 +9,7 @@ import { PartialRetry } from '../client/partial-retry.ts';
 import { nextLimit, searchUpTo } from '../client/search-rows.ts';
 import { t as folderText } from '../workspace/folders/messages.ts';
 import { commandsOf, type Command } from './commands.ts';
-import { essenceOf, recordKindOf, type RecordKind } from '../../main/shared/content-type.ts';
+import { recordKindOf, type RecordKind } from '../../main/shared/content-type.ts';
 import { toSearchQuery } from '../../main/shared/search-query.ts';
 import { existingPages } from '../context/recent-pages.ts';
 import { fetchRecordKinds, type Typed } from '../workspace/folders/record-kinds.ts';
@@ -361,12 +361,7 @@ export class Palette {
   }
 }
 
-function lineOf({ field, snippet, contentType, comment }: SearchHit): string {
-  if (comment !== undefined) return t('inComment', { text: visible(withoutKeyMarks(snippet)) });
-  // Strips Markdown markers for headings, quotes, tables and lists from the start of the line.
-  const words =
-    essenceOf(contentType) === 'text/markdown'
-      ? snippet.replace(/^(?:#{1,6}\s+|>\s?|\|\s*|(?:[-*+]|\d+[.)])\s+)+(?:\[[ xX]\]\s+)?/, '')
-      : snippet;
-  return visible(withoutKeyMarks(field === undefined ? words : snippet));
+function lineOf({ snippet, comment }: SearchHit): string {
+  const text = visible(withoutKeyMarks(snippet));
+  return comment === undefined ? text : t('inComment', { text });
 }

@@ -38,7 +38,7 @@ import { Vocabulary, VOCABULARY_TABLES } from './vocabulary.ts';
 import { placesOf, WordQueries } from './word-queries.ts';
 
 /** Increase this when the tables, the tokenization, the texts of documents or the scanning of notes change. */
-const VERSION = 22;
+const VERSION = 23;
 /** The suffix of a marker file written after an error. It triggers an integrity check at the next opening. */
 const DOUBTED = '-doubted';
 /** A transaction is committed after this many keys at the latest. */

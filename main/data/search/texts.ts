@@ -1,4 +1,7 @@
-/** Extracts the searchable text of a value: the lines of a text, or the fields of a record. */
+/** Extracts the searchable text of a value: the lines of a text, or the fields of a record. A note has no markup. */
+import { languageOf } from '../../shared/content-type.ts';
+import { shownTextOf } from '../../shared/links/shown-text.ts';
+import { BODY_FIELD } from '../../shared/merge/body-field.ts';
 import { parseSource, type SourceNode } from '../../shared/merge/json-source.ts';
 import { readText } from '../../base/formats/charset.ts';
 import { isJsonType } from '../../shared/type-essence.ts';
@@ -47,6 +50,7 @@ export function decodeValueText({ bytes, contentType, text, isBinary = false }: 
 /** Returns nothing for binary values. */
 function passagesOf({ text, contentType }: Decoded): readonly Passage[] {
   if (text === undefined) return [];
+  if (languageOf(contentType) === 'markdown') return [{ text: shownTextOf(text) }];
   return (isJsonType(contentType) ? fieldsOf(text) : undefined) ?? [{ text }];
 }
 
@@ -56,7 +60,7 @@ function fieldsOf(text: string): readonly Passage[] | undefined {
   if (!('root' in parsed)) return undefined;
   const found: Passage[] = [];
   const collect = (node: SourceNode, field: string | undefined, depth: number): void => {
-    if (node.kind === 'string') found.push({ text: node.text, field });
+    if (node.kind === 'string') found.push({ text: field === BODY_FIELD ? shownTextOf(node.text) : node.text, field });
     else if (node.kind === 'number') found.push({ text: text.slice(node.from, node.to), field });
     else if (node.kind === 'array' && depth < DEPTH_MAX) for (const part of node.parts) collect(part, field, depth + 1);
     else if (node.kind === 'object' && depth < DEPTH_MAX)

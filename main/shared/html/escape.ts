@@ -4,7 +4,10 @@
 export function escaped(text: string): string {
   return text
     .replaceAll('\u00a0', ' ')
-    .replaceAll(/[\\`*[\]]|(?<![\p{L}\p{N}])_|_(?![\p{L}\p{N}])|~~|<(?=[a-z/!])/giu, '\\$&');
+    .replaceAll(
+      /[\\`*[\]]|(?<![\p{L}\p{N}])_|_(?![\p{L}\p{N}])|~(?=~)|=(?==)|<(?=[a-z/!?]|\S+@)|&(?=#?\w+;)|(?<!\S)\^(?=[a-z\d-]+\s*$)/giu,
+      '\\$&',
+    );
 }
 
 /** Escapes lines that would otherwise be read as a heading, list, quote, heading underline or table delimiter. */

@@ -1,5 +1,5 @@
 /** Extracts the links, aliases and tags of a note, and the links in a record's fields. */
-import type { SyntaxNode } from '@lezer/common';
+import type { SyntaxNode, Tree } from '@lezer/common';
 import { parser } from '@lezer/markdown';
 import type { WrittenTarget } from '../../contract/index.ts';
 import { languageOf } from '../content-type.ts';
@@ -156,6 +156,11 @@ export function scanNote(source: string): Omit<Scanned, 'links'> & { readonly li
     aliases: fields.flatMap(aliasesOf),
     tags: [...fields.flatMap(tagsOf), ...body.tags],
   };
+}
+
+/** Parses a note with line feeds in linear time. Markup across a division of a long paragraph stays text. */
+export function parseLongNote(text: string): Tree {
+  return markdown.parse(withShortLines(text));
 }
 
 /** Replaces the space before a link with a line break. At twice the limit, any character before a bracket will do. */

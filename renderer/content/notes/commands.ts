@@ -255,7 +255,7 @@ export const insertLink: StateCommand = ({ state, dispatch }) => {
     state.update({
       changes: { from, to, insert },
       selection: { anchor: from + insert.length - (words === '' ? 0 : 1) },
-      userEvent: 'input.type',
+      userEvent: words === '' ? 'input.type' : 'input.format',
       scrollIntoView: true,
     }),
   );

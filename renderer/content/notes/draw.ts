@@ -29,13 +29,14 @@ function pictureOf({ target, in: [text] }: Piece, parts: DrawParts): HTMLElement
 }
 
 function elementOf(piece: Piece, parts: DrawParts): HTMLElement {
-  const { tag, target, align, start, isDone, tone, hashtag, change } = piece;
+  const { tag, target, align, start, marker, isDone, tone, hashtag, change } = piece;
   if (tag === 'img') return pictureOf(piece, parts);
   const element = document.createElement(tag);
   element.append(...draw(piece.in, parts));
   if (WRITTEN.has(tag)) setAutoDirection(element);
   if (element instanceof HTMLAnchorElement && target !== undefined) parts.link(element, target);
   if (element instanceof HTMLOListElement && start !== undefined) element.start = start;
+  if (element instanceof HTMLLIElement && marker !== undefined) setMarker(element, marker);
   if (align !== undefined && align !== null) element.style.textAlign = align;
   if (tone !== undefined) element.dataset['tone'] = tone;
   if (hashtag !== undefined) {
@@ -60,6 +61,12 @@ function elementOf(piece: Piece, parts: DrawParts): HTMLElement {
       );
   }
   return element;
+}
+
+/** A browser would count on from the first item, and write `03)` as `3.`. */
+function setMarker(item: HTMLLIElement, marker: string): void {
+  item.value = Number.parseInt(marker, 10);
+  if (marker !== `${item.value}.`) item.style.listStyleType = `"${marker} "`;
 }
 
 /** `dir=auto` skips children that have their own direction, so a quote or an item takes over that of its first block. */

@@ -6,7 +6,7 @@
 import { syntaxTree } from '@codemirror/language';
 import type { EditorSelection, EditorState, Line, Range } from '@codemirror/state';
 import { Decoration, WidgetType, type DecorationSet, type EditorView } from '@codemirror/view';
-import type { SyntaxNode, SyntaxNodeRef } from '@lezer/common';
+import type { SyntaxNodeRef } from '@lezer/common';
 import { visible, visibleText } from '../../../main/shared/visible.ts';
 import { decodeEntitiesAndEscapes } from '../../../main/shared/links/entities.ts';
 import { calloutOf, type Callout } from './callouts.ts';
@@ -14,6 +14,7 @@ import { lineSyntaxOf, type LeadPart, type LineSyntax } from './line-syntax.ts';
 import type { DrawParts } from './draw.ts';
 import { linkOfSyntaxNode, pictureOf } from '../../../main/shared/links/link-at.ts';
 import { FRONT_MATTER_CHARS_MAX, frontMatterEnd } from '../../../main/shared/links/front-matter.ts';
+import { countedNumbers, markersOf } from '../../../main/shared/links/list-numbers.ts';
 import { shownTarget, type WrittenTarget } from '../../../main/shared/links/targets.ts';
 import { KEY_MARKS, TITLE_SLASH } from '../../../main/shared/meaning/rows.ts';
 import { t } from './messages.ts';
@@ -241,12 +242,12 @@ class Page {
     }
   }
 
-  /** The marker to show for the item at `at`, if its list repeats one number and leaves the counting to the reader. */
+  /** The marker to show for the item at `at`, if its list repeats `1.` and leaves the counting to the reader. */
   #countedNumber(at: number): string | undefined {
     const { state } = this.#shown;
     const list = syntaxTree(state).resolveInner(at, 1).parent?.parent;
     if (!list) return undefined;
-    if (!this.#numbers.has(list.from)) this.#numbers.set(list.from, countedNumbers(state, list));
+    if (!this.#numbers.has(list.from)) this.#numbers.set(list.from, countedNumbers(state, markersOf(list)));
     return this.#numbers.get(list.from)?.get(at);
   }
 
@@ -280,21 +281,6 @@ class Page {
  */
 export function isWritingIn({ main }: EditorSelection, from: number, to: number): boolean {
   return main.from >= from && main.to <= to;
-}
-
-/** The counted markers of a list such as `1.`, `1.`, `1.`, by offset. Empty if the items have numbers of their own. */
-function countedNumbers(state: EditorState, list: SyntaxNode): ReadonlyMap<number, string> {
-  const counted = new Map<number, string>();
-  let first: string | undefined;
-  for (let item = list.firstChild; item !== null; item = item.nextSibling) {
-    const mark = item.getChild('ListMark');
-    if (mark === null) continue;
-    const text = state.sliceDoc(mark.from, mark.to);
-    if (first === undefined) first = text;
-    else if (text === first) counted.set(mark.from, `${Number.parseInt(first, 10) + counted.size + 1}${first.at(-1)}`);
-    else return new Map();
-  }
-  return counted;
 }
 
 function classesOf(

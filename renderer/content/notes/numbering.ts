@@ -1,6 +1,6 @@
 /**
- * Renumbers an ordered list in the transaction of the user's edit. An item that followed its predecessor's number keeps
- * following; numbers that the author chose, such as `24.` and `31.`, stay. Undo and teammates' edits renumber nothing.
+ * Renumbers a list that counts 1, 2, 3 or repeats `1.`, in the transaction that adds, moves or deletes an item. Other
+ * numbers, such as `3.` and `4.` of two dates, stay. Typing, pasting, undo and teammates' edits renumber nothing.
  */
 import { ensureSyntaxTree } from '@codemirror/language';
 import {
@@ -13,6 +13,7 @@ import {
 } from '@codemirror/state';
 import type { SyntaxNode, Tree } from '@lezer/common';
 import { PARSING_MS_MAX } from './editor-syntax.ts';
+import { isEnter } from './typing-run.ts';
 
 /** A list is renumbered at least this far beyond the cursor. */
 const LIST_CHARS_MAX = 50_000;
@@ -33,21 +34,17 @@ type List = readonly Item[];
 /** An item's place before the edit. */
 interface Former {
   readonly depth: number;
-  /** The item was the first of its list, or one higher than its predecessor. */
-  readonly follows: boolean;
-  /** All items of its list had the same number, and the page counted them. */
+  /** Its list counted 1, 2, 3 without a gap. */
+  readonly counts: boolean;
+  /** All items of its list had the number 1, and the page counted them. */
   readonly repeats: boolean;
-  /** The first number of its list. */
-  readonly start: number;
   /** The new offsets of all items of its list, `null` for deleted items. `index` is the item's own place among them. */
   readonly siblings: readonly (number | null)[];
   readonly index: number;
-  /** The edit changed the item's digits. */
-  readonly isEdited: boolean;
 }
 
 export const numbering: Extension = EditorState.transactionFilter.of((transaction) => {
-  if (!isOwnEdit(transaction) || isWithinText(transaction)) return transaction;
+  if (!mayMoveItems(transaction) || isWithinText(transaction)) return transaction;
   const { startState, changes } = transaction;
   // An item beyond the parsed part would pass for a new one.
   const parsedTo = Math.min(startState.doc.length, startState.selection.main.to + LIST_CHARS_MAX);
@@ -56,26 +53,30 @@ export const numbering: Extension = EditorState.transactionFilter.of((transactio
   const { from, to } = surroundings(startTree, changes);
   const before = listsIn(startState, startTree, from, to);
   if (before.length === 0) return transaction;
-  const restored = transaction.state.changes(restoredStarts(before, changes));
+  const edited = restoredDigits(before, transaction);
+  // The user is changing a number. Enter, however, renumbers the items below it in any list.
+  if (edited.length > 0 && !isEnter(transaction)) return transaction;
+  const restored = transaction.state.changes([edited, restoredStarts(before, changes)]);
   const { state } = restored.empty ? transaction : transaction.state.update({ changes: restored, filter: false });
   const all = changes.compose(restored);
   const tree = ensureSyntaxTree(state, all.mapPos(to, 1), PARSING_MS_MAX);
   if (tree === null) return transaction;
   const lists = listsIn(state, tree, all.mapPos(from, -1), all.mapPos(to, 1));
-  const formers = formersOf(before, transaction, restored);
+  const formers = formersOf(before, all);
   const depths = new Map(lists.flat().map((item) => [item.to, item.depth]));
-  const isTyped = transaction.isUserEvent('input.type');
   const renumbered = lists.flatMap((list) => {
-    const numbers = numbersOf(list, formers, depths, isTyped);
+    const numbers = numbersOf(list, formers, depths);
     return list.flatMap((item, index) => withNumber(state, item, numbers[index] ?? item.number));
   });
   const added = restored.compose(state.changes(renumbered));
   return added.empty ? transaction : [transaction, { changes: added, sequential: true }];
 });
 
-function isOwnEdit(transaction: Transaction): boolean {
-  const isOwn = ['input', 'delete', 'move'].some((event) => transaction.isUserEvent(event));
-  return transaction.docChanged && isOwn && !transaction.isUserEvent('input.type.compose');
+function mayMoveItems(transaction: Transaction): boolean {
+  const isCommand = ['input.indent', 'input.format', 'delete', 'move.line'].some((event) =>
+    transaction.isUserEvent(event),
+  );
+  return transaction.docChanged && (isCommand || isEnter(transaction));
 }
 
 /** True if every change lies after a letter in its line, and so leaves all markers and line breaks alone. */
@@ -121,8 +122,19 @@ function mapped({ to }: Item, changes: ChangeSet): number | null {
   return changes.mapPos(to, 1, MapMode.TrackAfter);
 }
 
-function follows(list: List, index: number): boolean {
-  return index === 0 || list[index]?.number === (list[index - 1]?.number ?? 0) + 1;
+function counts(list: List): boolean {
+  return list.every(({ number }, index) => number === index + 1);
+}
+
+/** The changes that give each remaining item its former digits. */
+function restoredDigits(before: readonly List[], { startState, changes, newDoc }: Transaction): readonly ChangeSpec[] {
+  return before.flat().flatMap((item) => {
+    const to = mapped(item, changes);
+    if (to === null) return [];
+    const digits = /\d*$/.exec(newDoc.sliceString(newDoc.lineAt(to).from, to))?.[0] ?? '';
+    const insert = startState.sliceDoc(item.from, item.to);
+    return digits === insert ? [] : { from: to - digits.length, to, insert };
+  });
 }
 
 /**
@@ -132,33 +144,23 @@ function follows(list: List, index: number): boolean {
 function restoredStarts(before: readonly List[], changes: ChangeSet): readonly ChangeSpec[] {
   return before.flatMap((list) => {
     const index = list.findIndex((item) => mapped(item, changes) !== null);
-    const [first, item] = [list[0], list[index]];
-    if (first === undefined || item === undefined || index === 0 || !follows(list, index)) return [];
+    const item = list[index];
+    if (item === undefined || index === 0 || !counts(list)) return [];
     const to = changes.mapPos(item.to, 1);
     const isWhole = changes.mapPos(item.from, 1, MapMode.TrackAfter) === to - (item.to - item.from);
-    return isWhole ? { from: to - (item.to - item.from), to, insert: String(first.number) } : [];
+    return isWhole ? { from: to - (item.to - item.from), to, insert: '1' } : [];
   });
 }
 
 /** The former places of the remaining items, by the new offset of their `.` or `)`. */
-function formersOf(
-  before: readonly List[],
-  { startState, changes, newDoc }: Transaction,
-  restored: ChangeSet,
-): ReadonlyMap<number, Former> {
+function formersOf(before: readonly List[], changes: ChangeSet): ReadonlyMap<number, Former> {
   const formers = new Map<number, Former>();
-  const all = changes.compose(restored);
   for (const list of before) {
-    const siblings = list.map((item) => mapped(item, all));
-    const start = list[0]?.number ?? 1;
-    const repeats = list.length > 1 && list.every(({ number }) => number === start);
-    for (const [index, item] of list.entries()) {
+    const siblings = list.map((item) => mapped(item, changes));
+    const kind = { counts: counts(list), repeats: list.length > 1 && list.every(({ number }) => number === 1) };
+    for (const [index, { depth }] of list.entries()) {
       const at = siblings[index] ?? null;
-      if (at === null) continue;
-      const to = changes.mapPos(item.to, 1);
-      const digits = /\d*$/.exec(newDoc.sliceString(newDoc.lineAt(to).from, to))?.[0];
-      const isEdited = digits !== startState.sliceDoc(item.from, item.to);
-      formers.set(at, { depth: item.depth, follows: follows(list, index), repeats, start, siblings, index, isEdited });
+      if (at !== null) formers.set(at, { ...kind, depth, siblings, index });
     }
   }
   return formers;
@@ -169,23 +171,21 @@ function numbersOf(
   list: List,
   formers: ReadonlyMap<number, Former>,
   depths: ReadonlyMap<number, number>,
-  isTyped: boolean,
 ): readonly number[] {
   const oldest = list.map(({ to }) => formers.get(to)).find((former) => former !== undefined);
   const numbers: number[] = [];
   for (const { to, number, depth } of list) {
     const former = formers.get(to);
     const previous = numbers.at(-1);
-    if (oldest === undefined || (former === undefined ? isTyped : former.isEdited)) numbers.push(number);
-    else if (oldest.repeats && oldest.depth === depth) numbers.push(oldest.start);
-    else if (former !== undefined && former.depth === depth && !former.follows) numbers.push(number);
+    const origin = former ?? oldest;
+    if (origin === undefined || !(origin.counts || origin.repeats)) numbers.push(number);
+    else if (oldest?.repeats === true && oldest.depth === depth) numbers.push(1);
     else if (previous !== undefined) numbers.push(previous + 1);
-    else if (former === undefined) numbers.push(oldest.start);
-    else if (former.depth < depth) numbers.push(1);
+    else if (former === undefined || former.depth < depth) numbers.push(1);
     else {
       // A list that text has split in two keeps counting.
       const earlier = former.siblings.slice(0, former.index).filter((at) => at !== null && depths.get(at) === depth);
-      numbers.push(former.start + earlier.length);
+      numbers.push(1 + earlier.length);
     }
   }
   return numbers;

@@ -34,10 +34,10 @@ export function pageDiff(then: readonly Part[], now: readonly Part[]): readonly 
   const found: Part[] = [];
   let done = 0;
   for (const { at, removed, to, added } of joinedHunks(old, hunks(old.map(idOf), next.map(idOf)), isGap)) {
-    found.push(...old.slice(done, at), ...changed(old.slice(at, at + removed), next.slice(to, to + added)));
-    done = at + removed;
+    found.push(...next.slice(done, to), ...changed(old.slice(at, at + removed), next.slice(to, to + added)));
+    done = to + added;
   }
-  return wordsJoined([...found, ...old.slice(done)]);
+  return wordsJoined([...found, ...next.slice(done)]);
 }
 
 /** Matches similar blocks and diffs their contents; marks the remaining blocks as removed or added. */
@@ -56,7 +56,7 @@ function changed(old: readonly Part[], next: readonly Part[]): readonly Part[] {
       continue;
     }
     found.push(...marked(gone.splice(0), 'gone'), ...marked(next.slice(from, at), 'new'), {
-      ...part,
+      ...other,
       in: pageDiff(part.in, other.in),
     });
     from = at + 1;
@@ -119,11 +119,11 @@ function wordsJoined(parts: readonly Part[]): readonly Part[] {
   return found;
 }
 
-/** The identity of a part for diffing. It ignores the source offsets of links and pictures. */
+/** The identity of a part for diffing. It ignores the source offsets of links and pictures, and an item's number. */
 function idOf(part: Part): string {
   if (typeof part === 'string') return part;
   const { in: inside, target, ...rest } = part;
-  return JSON.stringify([rest, target?.kind, target?.target, inside.map(idOf)]);
+  return JSON.stringify([{ ...rest, marker: undefined }, target?.kind, target?.target, inside.map(idOf)]);
 }
 
 function wordsIn(piece: Piece): ReadonlySet<string> {

@@ -3,7 +3,7 @@ import { syntaxTree } from '@codemirror/language';
 import { Prec, type Extension } from '@codemirror/state';
 import { EditorView, keymap, ViewPlugin, type Command, type DecorationSet, type ViewUpdate } from '@codemirror/view';
 import { visibleText } from '../../../main/shared/visible.ts';
-import { hiddenRanges } from './hidden-ranges.ts';
+import { hidesMarkup } from './hides-markup.ts';
 import { attaching, type Attach } from './attaching.ts';
 import { formatsAt, toggleTick, type Formats } from './commands.ts';
 import { type FoundLink } from '../../../main/shared/links/link-at.ts';
@@ -13,7 +13,6 @@ import { completions, type CompletionParts } from './completions.ts';
 import { pageKeys } from './page-keys.ts';
 import { pageTheme } from './page-theme.ts';
 import { copying, pasting, type CopiedPictures } from './pasting.ts';
-import { targetsIn } from '../../../main/shared/links/target-places.ts';
 import { CELL_SCOPE } from './table-cell.ts';
 import { tables } from './tables.ts';
 import { shownTarget, type WrittenTarget } from '../../../main/shared/links/targets.ts';
@@ -51,7 +50,7 @@ export function notePage({ onFormats, onFollow, picture, attach, tell, ...parts 
     copying(parts.pictures, tell),
     pasting(attach, tell, parts.isForeign),
     completions(parts),
-    hiddenRanges.of(targetsIn),
+    hidesMarkup.of(true),
     EditorView.contentAttributes.of({ spellcheck: 'true', autocorrect: 'on', autocapitalize: 'sentences' }),
     EditorView.updateListener.of(({ state, selectionSet, docChanged }) => {
       if (selectionSet || docChanged) onFormats(formatsAt(state));

@@ -9,6 +9,7 @@ import { parser } from '@lezer/markdown';
 import { decodeEntitiesAndEscapes } from '../../../main/shared/links/entities.ts';
 import { linkOfSyntaxNode, pictureOf } from '../../../main/shared/links/link-at.ts';
 import { frontMatterEnd } from '../../../main/shared/links/front-matter.ts';
+import { countedNumbers, markersOf } from '../../../main/shared/links/list-numbers.ts';
 import { MARKDOWN_EXTENSIONS } from '../../../main/shared/links/markdown.ts';
 import { definitionsOf, parsePart, type Definitions } from '../../../main/shared/links/markdown-definitions.ts';
 import { withoutKeyMarks } from '../../../main/shared/meaning/rows.ts';
@@ -54,6 +55,8 @@ export interface Piece {
   readonly align?: Align;
   /** The number of the first item. */
   readonly start?: number;
+  /** The number that an item of a numbered list shows, with its `.` or `)`. */
+  readonly marker?: string;
   /** Set for task items. */
   readonly isDone?: boolean;
   /** Set for a quote that is a callout. Its first paragraph is the title. */
@@ -220,7 +223,12 @@ class Reader {
       .filter(({ name }) => name === 'ListItem')
       .map((item) => this.#item(item));
     if (node.name === 'BulletList') return { tag: 'ul', in: items };
-    return { tag: 'ol', in: items, start: Number.parseInt(this.#text.slice(node.from, node.from + 9), 10) };
+    const marks = markersOf(node);
+    const counted = countedNumbers(this.#doc, marks);
+    const markers = marks.map(({ from, to }) => counted.get(from) ?? this.#text.slice(from, to));
+    const start = Number.parseInt(markers[0] ?? '', 10);
+    const withMarker = (item: Piece, index: number): Piece => ({ ...item, marker: markers[index] ?? '' });
+    return { tag: 'ol', in: items.map(withMarker), start };
   }
 
   /** The first paragraph is inlined, so that it appears beside the marker. */

@@ -4,12 +4,14 @@ import { EditorState, type Transaction } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
 import { longestBackticks } from '../../../main/shared/html/escape.ts';
 import { FRONT_MATTER_CHARS_MAX, frontMatterEnd } from '../../../main/shared/links/front-matter.ts';
+import type { Span } from '../../../main/shared/span.ts';
 import { toWritten } from '../../../main/shared/markdown-table.ts';
 import { toRead } from '../text/table-text.ts';
 import { isInCell } from './commands.ts';
 import { markdownSupport } from './editor-syntax.ts';
 import { lineSyntaxOf } from './line-syntax.ts';
-import { escapeAccidents, MARKUP_SIGNS, type Span } from './typed-text.ts';
+import { typedText } from './typed-text.ts';
+import { plainPaste } from './typing-run.ts';
 
 const PUNCTUATION = '[!-/:-@[-`{-~]';
 /** The signs that can be inline markup where they stand. Others get no backslash, so the source stays readable. */
@@ -89,16 +91,11 @@ export function insertPlainText(state: EditorState, range: Span, plain: string, 
       changes: { from, to, insert: written(before) + written(behind) },
       selection: { anchor: from + written(before).length },
       userEvent: 'input.paste',
+      annotations: isLiteral ? [] : plainPaste.of(true),
       scrollIntoView: true,
     });
   const around = new Surroundings(state, range);
-  if (around.isCodeBlock) return replace(range, text);
-  if (!isLiteral) {
-    const pasted = replace(range, text);
-    const inserted = { from: pasted.changes.mapPos(range.from, -1), to: pasted.newSelection.main.head };
-    const changes = escapeAccidents(pasted, inserted, Infinity);
-    return state.update(pasted, { changes, sequential: true, filter: false });
-  }
+  if (around.isCodeBlock || !isLiteral) return replace(range, text);
   const code = around.find('InlineCode');
   if (code === undefined) {
     const verbatim = around.verbatim?.exec(text)?.[0] ?? '';
@@ -143,15 +140,17 @@ function escapeSigns(state: EditorState, range: Span, verbatim: string, text: st
   return isDangling ? `\\${escaped}` : escaped;
 }
 
+/** Text without these signs has no markup in a cell. */
+const INLINE_MARKS = /[\\*_~=`[<&^]/;
 const EMPTY_CELL = { before: '| a |\n| - |\n| ', behind: ' |' };
 let emptyTable: EditorState | undefined;
 
 /** The text of a cell that plain text fills. */
 export function cellText(plain: string, isLiteral: boolean): string {
-  if (!isLiteral && !MARKUP_SIGNS.test(plain)) return plain;
+  if (!isLiteral && !INLINE_MARKS.test(plain)) return plain;
   const { before, behind } = EMPTY_CELL;
   if (emptyTable === undefined) {
-    const state = EditorState.create({ doc: before + behind, extensions: markdownSupport() });
+    const state = EditorState.create({ doc: before + behind, extensions: [markdownSupport(), typedText] });
     ensureSyntaxTree(state, state.doc.length, Infinity);
     emptyTable = state.update({}).state;
   }

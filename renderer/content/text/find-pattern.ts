@@ -38,11 +38,6 @@ export function findPattern(words: string, { isExact }: FindOptions): string {
   return pattern;
 }
 
-/** Escapes `$` in a replacement string. */
-export function replacementOf(text: string): string {
-  return text.replaceAll('$', '$$$$');
-}
-
 let variants: ReadonlyMap<string, string> | undefined;
 
 function anyOf(letter: string): string {

@@ -14,17 +14,19 @@ interface Item extends Span {
 }
 
 /**
- * An item follows its predecessor's number if it did so on each side that has it.
+ * An item follows its predecessor's number if it did so on each side that has it, in a list that counts from 1.
  * @param sources The edits that lead from each side's text to `text`.
  */
 export function renumbered(text: string, sources: readonly KnownEdit[]): readonly Splice[] {
   const follows = new Map<number, boolean>();
-  for (const { before, splices } of sources)
+  for (const { before, splices } of sources) {
+    const positions = listPositions(before);
     for (const { to, number, previous } of itemsIn(before)) {
       if (splices.some((splice) => splice.from <= to && to < splice.to)) continue;
       const at = mapOffset(splices, to, false);
-      follows.set(at, follows.get(at) !== false && previous?.number === number - 1);
+      follows.set(at, follows.get(at) !== false && previous?.number === number - 1 && positions.get(to) === number);
     }
+  }
   const numbers = new Map<Item, number>();
   return itemsIn(text).flatMap((item) => {
     const { from, to, previous } = item;

@@ -204,8 +204,7 @@ function bodyOf({ textContent, textContentHtml }: Note): string {
 function markdownOfLine(line: string): string {
   const [marker = ''] = /^\s*(?:[-*+]|\d{1,9}[.)]) (?=\S)/.exec(line) ?? [];
   const parts = line.slice(marker.length).split(/(https?:\/\/\S+)/);
-  const plain = (part: string): string => escaped(part).replaceAll(/&(?=#?\w{1,32};)/g, '\\&');
-  return marker + escapeLineStarts(parts.map((part, at) => (at % 2 === 0 ? plain(part) : part)).join(''));
+  return marker + escapeLineStarts(parts.map((part, at) => (at % 2 === 0 ? escaped(part) : part)).join(''));
 }
 
 function checklistOf({ listContent }: Note): string {

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The value that the user enters for one decision. Clicking it opens the control of its column. */
   import { tick } from 'svelte';
-  import type { Cell, Decision } from '../../../../main/shared/merge/decision.ts';
+  import type { Cell } from '../../../../main/shared/merge/decision.ts';
   import { systemNotation } from '../../../../main/shared/fields/notation.ts';
   import { readDate } from '../../../../main/shared/meaning/values.ts';
   import { dayPart, ISO_DATE, timePart } from '../../../../main/shared/time-of-day.ts';
@@ -20,6 +20,8 @@
     isEditedAsText,
     type Choice,
   } from '../model/resolution.ts';
+  import type { NamedDecision } from '../model/merge-model.ts';
+  import { TypedPassage } from '../passages/typed-passage.ts';
   import { getMerge } from '../merge.svelte.ts';
   import { EditedText } from '../../../content/text/edited-text.svelte.ts';
   import { undoCommandOf } from '../../../ui/keyboard/undo-command.ts';
@@ -29,7 +31,7 @@
   import { t as tabularText } from '../tabular/messages.ts';
 
   interface Props {
-    decision: Decision;
+    decision: NamedDecision;
     /** The value that editing starts from. */
     initial: Cell | undefined;
     /** Uses a taller text field, for passages. */
@@ -64,6 +66,9 @@
   );
   const choice = $derived(merge.choiceOf(decision));
   const text = $derived(choice?.take === 'edit' ? choice.text : editText(decision, initial));
+  /** The passage after the last keystroke. It knows which signs have just been typed. */
+  let lastTyped = $state.raw<TypedPassage>();
+  const passage = $derived(lastTyped?.source === text ? lastTyped : TypedPassage.of(text, decision.enclosure));
   const invalid = $derived(choice?.take === 'edit' && cell === undefined);
   const error = $derived.by(() => {
     if (hasUnclosedQuote(decision, text)) return tabularText('unclosedQuote');
@@ -92,6 +97,11 @@
     adoptChoice();
     typed.edit(written, 'result', true);
     chooseText(written);
+  }
+
+  function onInput({ value: written, selectionEnd }: HTMLTextAreaElement): void {
+    lastTyped = passage?.edited(written, selectionEnd);
+    type(lastTyped?.source ?? written);
   }
 
   function chooseText(written: string, done = isDone(itemIn(initial))): void {
@@ -153,13 +163,13 @@
       class={['inset-focus', { source: !isEditedAsText(decision) }]}
       bind:this={box}
       {rows}
-      value={text}
+      value={passage?.shown ?? text}
       spellcheck="false"
       aria-label={t(isEditedAsText(decision) ? 'resultOf' : 'resultOfAsJson', { label })}
       aria-invalid={invalid}
       aria-describedby={invalid ? id : undefined}
       data-testid="result-edit"
-      oninput={(event) => type(event.currentTarget.value)}
+      oninput={(event) => onInput(event.currentTarget)}
       {onkeydown}
       onbeforeinput={onUndoRedo}
       onfocus={() => (editing = true)}

@@ -1,31 +1,26 @@
-/**
- * Find and replace in the open text. CodeMirror searches and highlights, and `FindBar` is the user interface. The query
- * is kept when the bar closes.
- */
+/** Find and replace in the open text. `FindBar` is the user interface. The query is kept when the bar closes. */
+import { closeSearchPanel, openSearchPanel, search, searchPanelOpen } from '@codemirror/search';
+import { Prec, StateEffect, StateField, type ChangeSpec, type EditorState, type Extension } from '@codemirror/state';
 import {
-  closeSearchPanel,
-  findNext,
-  findPrevious,
-  openSearchPanel,
-  replaceNext,
-  search,
-  SearchQuery,
-  searchPanelOpen,
-  setSearchQuery,
-} from '@codemirror/search';
-import { Prec, type EditorState, type Extension } from '@codemirror/state';
-import { EditorView, keymap, runScopeHandlers, type Panel, type ViewUpdate } from '@codemirror/view';
-import { findPattern, replacementOf } from '../../../content/text/find-pattern.ts';
-import { hiddenRanges } from '../../../content/notes/hidden-ranges.ts';
-import type { Place } from '../../../../main/shared/links/scan.ts';
-
-export interface FindQuery {
-  readonly text: string;
-  readonly replacement: string;
-  /** Match case, accents and punctuation exactly. */
-  readonly isExact: boolean;
-  readonly isWhole: boolean;
-}
+  Decoration,
+  EditorView,
+  keymap,
+  runScopeHandlers,
+  type DecorationSet,
+  type Panel,
+  type ViewUpdate,
+} from '@codemirror/view';
+import type { Span } from '../../../../main/shared/span.ts';
+import { hidesMarkup } from '../../../content/notes/hides-markup.ts';
+import {
+  matchAfter,
+  matchBefore,
+  matchesIn,
+  replacementsOf,
+  replacementsOfAll,
+  shownTextIn,
+  type FindQuery,
+} from './text-matches.ts';
 
 /** Limit on counted matches, because they are recounted at every keystroke. */
 export const MATCHES_MAX = 1_000;
@@ -34,6 +29,17 @@ const SELECTED_CHARS_MAX = 100;
 // eslint-disable-next-line ringleaf/no-bare-text -- CodeMirror's names of keymap scopes.
 const KEY_SCOPES = 'editor search-panel';
 
+const NO_QUERY: FindQuery = { text: '', replacement: '', isExact: false, isWhole: false };
+const MATCH = Decoration.mark({ class: 'cm-searchMatch' });
+// eslint-disable-next-line ringleaf/no-bare-text -- CSS classes
+const SELECTED_MATCH = Decoration.mark({ class: 'cm-searchMatch cm-searchMatch-selected' });
+
+const setQuery = StateEffect.define<FindQuery>();
+const sought = StateField.define<FindQuery>({
+  create: () => NO_QUERY,
+  update: (query, { effects }) => effects.find((effect) => effect.is(setQuery))?.value ?? query,
+});
+
 /** Mounts the find bar. @returns a function that unmounts it. */
 export type ShowBar = (target: HTMLElement, find: TextFind) => () => void;
 
@@ -41,9 +47,9 @@ export class TextFind {
   readonly extension: Extension;
   readonly #showBar: ShowBar;
   #view: EditorView | undefined;
-  query = $state.raw<FindQuery>({ text: '', replacement: '', isExact: false, isWhole: false });
-  #matches = $state.raw<readonly Place[]>([]);
-  #selected = $state.raw<Place>({ from: -1, to: -1 });
+  query = $state.raw(NO_QUERY);
+  #matches = $state.raw<readonly Span[]>([]);
+  #selected = $state.raw<Span>({ from: -1, to: -1 });
   isReadOnly = $state(false);
   /** How many matches the last "Replace all" replaced and skipped. Reset by the next change. */
   replaced = $state(0);
@@ -51,19 +57,12 @@ export class TextFind {
 
   constructor(showBar: ShowBar) {
     this.#showBar = showBar;
-    const next = {
-      run: this.#orOpen(findNext),
-      shift: this.#orOpen(findPrevious),
-      scope: KEY_SCOPES,
-      preventDefault: true,
-    };
+    const next = { run: this.#orOpen(false), shift: this.#orOpen(true), scope: KEY_SCOPES, preventDefault: true };
     this.extension = [
-      search({
-        top: true,
-        literal: true,
-        createPanel: (view) => this.#panel(view),
-        scrollToMatch: (place) => EditorView.scrollIntoView(place, { y: 'center' }),
-      }),
+      // CodeMirror would search the stored text, so it only provides the panel.
+      search({ top: true, createPanel: (view) => this.#panel(view) }),
+      sought,
+      EditorView.decorations.of(highlights),
       Prec.high(
         keymap.of([
           { key: 'Mod-f', run: (view) => this.open(view), scope: KEY_SCOPES },
@@ -101,22 +100,18 @@ export class TextFind {
   }
 
   next(isBack = false): void {
-    if (this.#view !== undefined) (isBack ? findPrevious : findNext)(this.#view);
+    if (this.#view !== undefined) selectNext(this.#view, this.query, isBack);
   }
 
   replace(): void {
-    if (this.#view !== undefined) replaceSelected(this.#view);
+    if (this.#view !== undefined) replaceSelected(this.#view, this.query);
   }
 
   replaceAll(): void {
     if (this.#view === undefined || this.#view.state.readOnly) return;
-    const { places, left } = matchesToReplace(this.#view.state, this.query);
-    if (places.length > 0)
-      this.#view.dispatch({
-        changes: places.map(({ from, to }) => ({ from, to, insert: this.query.replacement })),
-        userEvent: 'input.replace.all',
-      });
-    [this.replaced, this.skipped] = [places.length, left];
+    const { changes, left } = replacementsOfAll(this.#view.state, this.query);
+    if (changes.length > 0) this.#view.dispatch({ changes, userEvent: 'input.replace.all' });
+    [this.replaced, this.skipped] = [changes.length, left];
   }
 
   close(): void {
@@ -131,25 +126,16 @@ export class TextFind {
     return isTurn || runScopeHandlers(this.#view, event, 'search-panel');
   }
 
-  #orOpen(command: (view: EditorView) => boolean): (view: EditorView) => boolean {
-    return (view) => (searchPanelOpen(view.state) && this.query.text !== '' ? command(view) : this.open(view));
+  #orOpen(isBack: boolean): (view: EditorView) => boolean {
+    return (view) =>
+      searchPanelOpen(view.state) && this.query.text !== '' ? selectNext(view, this.query, isBack) : this.open(view);
   }
 
   #setQuery(view: EditorView, change: Partial<FindQuery>): void {
     this.query = { ...this.query, ...change };
-    const query = queryOf(this.query);
-    view.dispatch({ effects: setSearchQuery.of(query) });
-    if (!query.valid || this.number > 0 || change.replacement !== undefined) return;
-    const { state } = view;
-    const { from } = state.selection.main;
-    const after = query.getCursor(state, from).next();
-    const place = after.done === true ? query.getCursor(state).next() : after;
-    if (place.done === true) return;
-    view.dispatch({
-      selection: { anchor: place.value.from, head: place.value.to },
-      effects: EditorView.scrollIntoView(place.value.from, { y: 'center' }),
-      userEvent: 'select.search',
-    });
+    view.dispatch({ effects: setQuery.of(this.query) });
+    if (this.number > 0 || change.replacement !== undefined) return;
+    select(view, matchAfter(view.state, this.query, view.state.selection.main.from));
   }
 
   #panel(view: EditorView): Panel {
@@ -160,82 +146,68 @@ export class TextFind {
     return { dom, top: true, update: (update) => this.#follow(update), destroy };
   }
 
-  #follow({ state, docChanged, selectionSet, transactions }: ViewUpdate): void {
-    const isSought = transactions.some(({ effects }) => effects.some((effect) => effect.is(setSearchQuery)));
+  #follow({ state, startState, docChanged, selectionSet }: ViewUpdate): void {
+    const isSought =
+      state.field(sought) !== startState.field(sought) || state.facet(hidesMarkup) !== startState.facet(hidesMarkup);
     if (docChanged || isSought || state.readOnly !== this.isReadOnly) this.#recount(state);
     else if (selectionSet) this.#selected = state.selection.main;
   }
 
   #recount(state: EditorState): void {
-    this.#matches = matchesIn(state, this.query, MATCHES_MAX);
+    const matches: Span[] = [];
+    for (const match of matchesIn(state, this.query)) if (matches.push(match) === MATCHES_MAX) break;
+    this.#matches = matches;
     this.#selected = state.selection.main;
     this.isReadOnly = state.readOnly;
     [this.replaced, this.skipped] = [0, 0];
   }
 }
 
-/** Replaces the selected match unless it is hidden markup, then moves to the next match. */
-export function replaceSelected(view: EditorView): boolean {
-  return (isVisibleIn(view.state)(view.state.selection.main) ? replaceNext : findNext)(view);
-}
-
-function isVisibleIn(state: EditorState): (place: Place) => boolean {
-  const unseen = state.facet(hiddenRanges).flatMap((placesOf) => placesOf(state.doc.toString()));
-  return ({ from, to }) => !unseen.some((place) => from < place.to && place.from < to);
-}
-
-/**
- * Chooses the matches for "Replace all": the visible ones that are spelt like the query, ignoring case. A search for
- * `schon` also finds `schön`, which must not be replaced. If no match is spelt like the query, all visible ones are
- * chosen.
- */
-export function matchesToReplace(
-  state: EditorState,
-  sought: FindQuery,
-): { readonly places: readonly Place[]; readonly left: number } {
-  const found = matchesIn(state, sought, state.doc.length + 1);
-  const read = found.length === 0 ? [] : found.filter(isVisibleIn(state));
-  const plain = (text: string): string => text.normalize('NFC').toLowerCase();
-  const typed = plain(sought.text);
-  const spelt = read.filter(({ from, to }) => plain(state.sliceDoc(from, to)) === typed);
-  const places = spelt.length === 0 ? read : spelt;
-  return { places, left: found.length - places.length };
-}
-
-export function firstMatchOf(state: EditorState, words: string): Place | undefined {
-  // Vowel signs are combining marks and belong to the word.
-  const single = words.match(/[\p{L}\p{N}][\p{L}\p{N}\p{M}]*/gu) ?? [];
-  // The whole text goes first, so that `e-mail` does not select the first `e`.
-  for (const word of single.length > 1 ? [words, ...single] : single) {
-    const found = queryOf({ text: word, replacement: '', isExact: false, isWhole: false }).getCursor(state).next();
-    if (found.done === false) return found.value;
-  }
-  return undefined;
-}
-
-function queryOf({ text, replacement, isExact, isWhole }: FindQuery): SearchQuery {
-  return new SearchQuery({
-    search: findPattern(text, { isExact }),
-    replace: replacementOf(replacement),
-    regexp: true,
-    literal: true,
-    caseSensitive: isExact,
-    wholeWord: isWhole,
+function select(view: EditorView, match: Span | undefined): boolean {
+  if (match === undefined) return false;
+  view.dispatch({
+    selection: { anchor: match.from, head: match.to },
+    effects: EditorView.scrollIntoView(match.from, { y: 'center' }),
+    userEvent: 'select.search',
   });
+  return true;
 }
 
-function matchesIn(state: EditorState, sought: FindQuery, max: number): readonly Place[] {
-  const query = queryOf(sought);
-  if (!query.valid) return [];
-  const cursor = query.getCursor(state);
-  const places: Place[] = [];
-  for (let next = cursor.next(); next.done !== true && places.length < max; next = cursor.next())
-    places.push({ from: next.value.from, to: next.value.to });
-  return places;
+function selectNext(view: EditorView, query: FindQuery, isBack: boolean): boolean {
+  const { from, to } = view.state.selection.main;
+  return select(view, isBack ? matchBefore(view.state, query, from) : matchAfter(view.state, query, to));
 }
 
-function selectedText({ selection: { main }, doc }: EditorState): string {
-  const picked = main.empty || main.to - main.from > SELECTED_CHARS_MAX ? '' : doc.sliceString(main.from, main.to);
+/** Replaces the selected match if it can be replaced, then moves to the next match. */
+export function replaceSelected(view: EditorView, query: FindQuery): void {
+  const { state } = view;
+  const { from, to } = state.selection.main;
+  const [match] = matchesIn(state, query, from);
+  const isSelected = !state.readOnly && match?.from === from && match.to === to;
+  const [replacement] = isSelected ? replacementsOf(state, [match], query.replacement) : [];
+  if (replacement !== undefined) replaceAndMoveBehind(view, replacement.changes, to);
+  selectNext(view, query, false);
+}
+
+function replaceAndMoveBehind(view: EditorView, spec: ChangeSpec, end: number): void {
+  const changes = view.state.changes(spec);
+  view.dispatch({ changes, selection: { anchor: changes.mapPos(end, 1) }, userEvent: 'input.replace' });
+}
+
+function highlights({ state, viewport }: EditorView): DecorationSet {
+  if (!searchPanelOpen(state)) return Decoration.none;
+  const { main } = state.selection;
+  const marks = [];
+  for (const { from, to } of matchesIn(state, state.field(sought), viewport.from)) {
+    if (from > viewport.to) break;
+    marks.push((from === main.from && to === main.to ? SELECTED_MATCH : MATCH).range(from, to));
+  }
+  return Decoration.set(marks);
+}
+
+function selectedText(state: EditorState): string {
+  const { main } = state.selection;
+  const picked = main.empty || main.to - main.from > SELECTED_CHARS_MAX ? '' : shownTextIn(state, main);
   return picked.includes('\n') ? '' : picked;
 }
 

@@ -126,7 +126,7 @@ test('a hit shows the matching line and field', () => {
   );
   assert.deepEqual(findIn('Lamp.md', [text('\n\n# In the hall\n')], splitQueryWords('lamp')), {
     where: 'name',
-    snippet: '# In the hall',
+    snippet: 'In the hall',
   });
   assert.equal(findIn('Lamp.md', [text('In the hall')], splitQueryWords('kitchen')), undefined);
   const long = findIn('long', [text(`${'word '.repeat(200)}needle ${'word '.repeat(200)}`)], splitQueryWords('needle'));
@@ -136,4 +136,14 @@ test('a hit shows the matching line and field', () => {
     findIn('long', [text(`${'Wort '.repeat(200)}Müller`)], splitQueryWords('mueller'))?.snippet ?? '',
     /Müller/,
   );
+});
+
+test('a note and a body are searched and quoted as they are shown', () => {
+  const note = '# Mix\r\n\r\n- [x] 8\\*2.5 un**believ**able, see [the plan](secret.md) and [[Shop/Glue]]';
+  const body = text(JSON.stringify({ ringleaf_body: note }), 'application/json');
+  for (const value of [text(note, 'text/markdown'), body]) {
+    const snippetOf = (words: string): string | undefined => findIn('a', [value], splitQueryWords(words))?.snippet;
+    assert.equal(snippetOf('unbelievable'), '8*2.5 unbelievable, see the plan and Glue');
+    assert.equal(snippetOf('secret'), undefined);
+  }
 });

@@ -35,13 +35,12 @@ test('numbers follow when a line is deleted, moved or added', () => {
   assert.equal(edited(remove, '1. a\n|2. b\n|3. c\n4. d'), '1. a\n2. c\n3. d');
   assert.equal(edited(remove, '1. a\n2. |b\n3. |c\n4. d'), '1. a\n2. c\n3. d');
   assert.equal(edited(remove, 'Text\n|1. a\n|2. b\n3. c'), 'Text\n1. b\n2. c');
-  assert.equal(edited(remove, '|5. a\n|6. b\n7. c'), '5. b\n6. c');
   assert.equal(edited(dropMark, '1. a\n2. |b\n3. c'), '1. a\n\nb\n\n2. c');
   assert.equal(edited(moveLineUp, '1. a\n2. b|\n3. c'), '1. b\n2. a\n3. c');
   assert.equal(edited(moveLineDown, '1. a|\n2. b\n3. c'), '1. b\n2. a\n3. c');
   assert.equal(edited(insertNewlineContinueMarkup, '1. a|\n2. b\n3. c'), '1. a\n2. \n3. b\n4. c');
-  assert.equal(edited(replace('4. x\n', 'input.paste'), '8. a\n|9. b\n   - c'), '8. a\n9. x\n10. b\n    - c');
-  assert.equal(edited(replace('5', 'input.type'), '|1|. a\n2. b'), '5. a\n6. b');
+  const eight = Array.from({ length: 8 }, (_, index) => `${index + 1}. a`).join('\n');
+  assert.equal(edited(insertNewlineContinueMarkup, `${eight}|\n9. b\n   - c`), `${eight}\n9. \n10. b\n    - c`);
 });
 
 test('chosen numbers stay, and only the user’s own edits renumber', () => {
@@ -49,6 +48,11 @@ test('chosen numbers stay, and only the user’s own edits renumber', () => {
   assert.equal(edited(insertNewlineContinueMarkup, '1. a|\n1. b'), '1. a\n1. \n1. b');
   assert.equal(edited(remove, '|6. Dec\n|24. Dec\n31. Dec'), '24. Dec\n31. Dec');
   assert.equal(edited(replace('7', 'input.type'), '1. a\n|2|. b'), '1. a\n7. b');
+  assert.equal(edited(remove, '|3. Mai\n|4. Juni\n5. Juli'), '4. Juni\n5. Juli');
+  assert.equal(edited(insertNewlineContinueMarkup, '03. Mai|\n04. Juni'), '03. Mai\n4. \n04. Juni');
+  assert.equal(edited(replace('5', 'input.type'), '|1|. a\n2. b'), '5. a\n2. b');
+  assert.equal(edited(remove, '1. a\n|2|. b\n3. c'), '1. a\n. b\n3. c');
+  assert.equal(edited(replace('28. Mai\n', 'input.paste'), '1. a\n|2. b'), '1. a\n28. Mai\n2. b');
   assert.equal(edited(replace(''), '1. a\n|2. b\n|3. c'), '1. a\n3. c');
   assert.equal(edited(replace('', 'undo'), '1. a\n|2. b\n|3. c'), '1. a\n3. c');
 });

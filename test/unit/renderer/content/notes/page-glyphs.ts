@@ -15,6 +15,8 @@ export interface Glyph {
   readonly styles: readonly string[];
   readonly target: string | undefined;
   readonly isMarker?: boolean;
+  /** A list marker with its punctuation. */
+  readonly marker?: string;
 }
 
 interface Spec {
@@ -94,13 +96,18 @@ function lineGlyphs(
     if (replaced?.widget !== undefined) {
       const { className, textContent, target } = elementOf(replaced.widget);
       if (/note-(?:bullet|number)/.test(className))
-        glyphs.push({ ...glyph, text: markerOf(textContent), isMarker: true });
+        glyphs.push({ ...glyph, text: markerOf(textContent), isMarker: true, marker: textContent.trim() });
       else if (target !== undefined) glyphs.push({ ...glyph, text: textContent, target });
       else glyphs.push(...Array.from(textContent, (text) => ({ ...glyph, text })));
     }
     if (replaced !== undefined) at = replaced.to;
     else if (number !== undefined) {
-      glyphs.push({ ...glyph, text: markerOf(doc.slice(at, number.to)), isMarker: true });
+      glyphs.push({
+        ...glyph,
+        text: markerOf(doc.slice(at, number.to)),
+        isMarker: true,
+        marker: doc.slice(at, number.to),
+      });
       at = number.to;
     } else {
       const text = String.fromCodePoint(doc.codePointAt(at) ?? 0);

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { EditorState } from '@codemirror/state';
 import fc from 'fast-check';
+import { toggleSpan } from '../../../../../renderer/content/notes/commands.ts';
 import { typedRule } from '../../../../../renderer/content/notes/page-keys.ts';
 import { copiedText, typedText } from '../../../../../renderer/content/notes/typed-text.ts';
 import { inlinePiecesOf } from '../../../../../renderer/content/notes/pieces.ts';
@@ -52,6 +53,10 @@ test('operators, backslashes and a lone dash are shown as typed', () => {
     'Present\n- \n\nLater',
     'Present\n--',
     'Sum\n=',
+    '12€*3 + 5*2',
+    '12\n+ 3\n===',
+    '5 *3*2',
+    '__init__.py *.* ==> a <== geht`s so`n',
   ])
     assert.equal(plain(typed(text)), text);
   assert.equal(typed('2*4*8'), String.raw`2\*4*8`);
@@ -80,12 +85,13 @@ test('deliberate Markdown, code and links get no escapes', () => {
     '```\n2*4*8 \\_\n-\n```',
     'Present\n- a\n- b',
     'Present\n-5',
-    'Title\n===',
+    '[a](b), ![c](d) <https://a.org> [**e**](f) ^id',
+    '> a\n\n>> b',
   ])
     assert.equal(typed(text), text);
   assert.equal(typed('| a |\n| - |\n| 3\\|4 |').split('\n')[2], '| 3\\|4 |');
   assert.equal(typed('Present\n---'), 'Present\n\n---');
-  assert.equal(typed('**2*4**'), String.raw`**2\*4**`);
+  assert.equal(typed('**2*4**'), '**2*4**');
 });
 
 test('stored text and pasted Markdown keep their meaning', () => {
@@ -94,6 +100,29 @@ test('stored text and pasted Markdown keep their meaning', () => {
   assert.equal(typed(' ', 'Title\n-|'), 'Title\n- ');
   const state = noteState('|', typedText);
   assert.equal(state.update(state.replaceSelection('2*4*8'), { userEvent: 'input.paste' }).newDoc.toString(), '2*4*8');
+});
+
+test('typing keeps what a command has formatted, and a paste continues the typing before it', () => {
+  const press = (start: EditorState, keys: string): EditorState =>
+    [...keys].reduce(
+      (state, key) => parsed(state.update(state.replaceSelection(key), { userEvent: 'input.type' }).state),
+      start,
+    );
+  let state = noteState('5€|', typedText);
+  toggleSpan('strong')({ state, dispatch: (transaction) => (state = transaction.state) });
+  assert.equal(press(state, 'a b').doc.toString(), '5€**a b**');
+  assert.equal(typed(' x', 'un**believ|**able'), 'un**believ x**able');
+  assert.equal(typed('*', '*a b|'), '*a b*');
+  assert.equal(plain(typed('⌫', '2* |3*4')), '2*3*4');
+  state = press(noteState('Buy\n|', typedText), '- ');
+  assert.equal(insertPlainText(state, state.selection.main, 'milk', false).newDoc.toString(), 'Buy\n- milk');
+});
+
+test('a composition gets its escapes when it has ended', () => {
+  const start = noteState('|', typedText);
+  const { state } = start.update(start.replaceSelection('2*4*8'), { userEvent: 'input.type.compose' });
+  assert.equal(state.doc.toString(), '2*4*8');
+  assert.equal(state.update({ userEvent: 'input.type' }).newDoc.toString(), '2\\*4*8');
 });
 
 test('text copied from one line has no escapes', () => {
@@ -117,7 +146,7 @@ const SEEDED = { seed: 4, numRuns: 300 };
 const MIX = '8*2.5 = 20 µl, dNTP 8*0.5';
 const PATH = String.raw`\\nas\lab\_raw`;
 
-test('pasted text is stored as typed text is', () => {
+test('pasted text is shown as typed text is', () => {
   for (const text of [
     MIX,
     PATH,
@@ -128,11 +157,10 @@ test('pasted text is stored as typed text is', () => {
     'a\\`b\\_c` d\\_e',
     `# Mix\n\n- *a* **b** ~~c~~\n- ${MIX}\n\n\`${PATH}\`\n\n\`\`\`\n${MIX}\n\`\`\``,
   ])
-    assert.equal(pasted(text), typed(text));
+    assert.deepEqual(glyphsOf(pasted(text)), glyphsOf(typed(text)));
   assert.equal(plain(pasted(`${MIX}\r\n${PATH}`)), `${MIX}\n${PATH}`);
   assert.equal(plain(pasted('*3', '2| and 4*5')), '2*3 and 4*5');
   assert.equal(plain(pasted('_raw', 'C:\\|')), 'C:\\_raw');
-  assert.equal(pasted('milk\n- eggs', 'Buy\n\\- |'), 'Buy\n- milk\n- eggs');
 });
 
 test('any pasted text reads as typed', () => {
@@ -152,8 +180,8 @@ test('a long paste keeps every operator and backslash', () => {
   assert.equal(plain(pasted(text)), text);
 });
 
-test('a paste changes nothing that is stored, except the numbers of its list', () => {
-  assert.equal(pasted('2*4*8\n2. ', '1. |a\n2. un*believ*able \\*'), '1. 2\\*4*8\n2. a\n3. un*believ*able \\*');
+test('a paste changes nothing that is stored', () => {
+  assert.equal(pasted('2*4*8\n2. ', '1. |a\n2. un*believ*able \\*'), '1. 2\\*4*8\n2. a\n2. un*believ*able \\*');
 });
 
 const ANY_SIGNS = textOf(
@@ -204,8 +232,15 @@ test('a pasted cell keeps its signs', () => {
 
 test('code and front matter take a paste as it is', () => {
   const text = `${MIX} ${PATH}`;
-  for (const marked of ['`a|b`', 'a `|` b', 'a `|', '```\n|\n```', '    a|', '---\npath: |\n---\n'])
+  for (const marked of ['`a|b`', 'a `|` b', '```\n|\n```', '    a|', '---\npath: |\n---\n'])
     for (const isLiteral of [false, true]) assert.equal(pasted(text, marked, isLiteral), marked.replace('|', text));
+  assert.equal(literal(text, 'a `|'), `a \`${text}`);
+  const open = noteState('a `|', typedText);
+  const { state } = insertPlainText(open, open.selection.main, text, false);
+  assert.equal(
+    state.update(state.replaceSelection('`'), { userEvent: 'input.type' }).newDoc.toString(),
+    `a \`${text}\``,
+  );
   assert.equal(literal('`x`', 'a `b|` c'), 'a `` b`x` `` c');
   assert.equal(literal('1*2\n\n# 3*4', 'a `b|c` d'), 'a `b1*2`\n\n`# 3*4c` d');
 });

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { findPattern, replacementOf } from '../../../../../renderer/content/text/find-pattern.ts';
+import { findPattern } from '../../../../../renderer/content/text/find-pattern.ts';
 
 function found(words: string, text: string, isExact = false): string | undefined {
   return new RegExp(findPattern(words, { isExact }), isExact ? 'u' : 'iu').exec(text)?.[0];
@@ -42,5 +42,4 @@ test('regular expression characters are matched literally', () => {
     }),
     { seed: 20, numRuns: 300 },
   );
-  assert.equal('price'.replace(/price/, replacementOf('$& $1 $$')), '$& $1 $$');
 });
