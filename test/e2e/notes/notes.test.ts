@@ -108,7 +108,7 @@ test('pasted rich text becomes Markdown; plain text and copied lines stay unchan
   await paste(page, { 'text/html': '<span>a * b_c</span>', 'text/plain': 'a * b_c  <x>\t1' });
   await becomes('pasted.md', 'a * b_c  <x>\t1');
   await page.keyboard.press('Control+a');
-  await paste(page, { 'text/plain': 'Ada Meier\n**Elm Street 5\nDresden**\n\n```\na\nb\n```' });
+  await paste(page, { 'text/markdown': 'Ada Meier\n**Elm Street 5\nDresden**\n\n```\na\nb\n```' });
   await page.keyboard.press('Control+a');
   const copied = await page.getByTestId('editor-text').evaluate((element) => {
     const clipboardData = new DataTransfer();
