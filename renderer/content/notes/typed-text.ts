@@ -1,4 +1,3 @@
-/* eslint-disable ringleaf/no-bare-text -- syntax node names */
 /**
  * Keeps entered text visible as it was entered. If an edit makes markup by accident, the same transaction adds a
  * backslash escape. The parser stays CommonMark, so other programs read the same text.

@@ -31,7 +31,6 @@ const KEY_SCOPES = 'editor search-panel';
 
 const NO_QUERY: FindQuery = { text: '', replacement: '', isExact: false, isWhole: false };
 const MATCH = Decoration.mark({ class: 'cm-searchMatch' });
-// eslint-disable-next-line ringleaf/no-bare-text -- CSS classes
 const SELECTED_MATCH = Decoration.mark({ class: 'cm-searchMatch cm-searchMatch-selected' });
 
 const setQuery = StateEffect.define<FindQuery>();

@@ -133,9 +133,7 @@ function replacing(tree: Tree, match: Match, insert: string): ChangeSpec | undef
   if (closed.length > 0 || insert === '')
     for (const span of [...opened]) if (span.firstChild?.to === from) ({ from } = opened.shift() ?? span);
   if ((opened.length > 0 && closed.length > 0) || crossesOtherMarkup(tree, match)) return undefined;
-  if (insert === '')
-    for (const span of spansAround(tree, from, 1))
-      if (span.firstChild?.to === from && span.lastChild?.from === to) ({ from, to } = span);
+  if (insert === '') ({ from, to } = withEmptiedSpans(tree, { from, to }));
   const kept = [...opened.map((span) => span.lastChild), ...closed.toReversed().map((span) => span.firstChild)];
   const edges = [from, ...kept.flatMap((mark) => (mark === null ? [] : [mark.from, mark.to])), to];
   const target = closed.length > 0 ? kept.length : 0;
@@ -144,6 +142,14 @@ function replacing(tree: Tree, match: Match, insert: string): ChangeSpec | undef
     to: edges[2 * index + 1] ?? to,
     insert: index === target ? insert : '',
   }));
+}
+
+/** Marks around nothing would be shown. */
+function withEmptiedSpans(tree: Tree, deleted: Span): Span {
+  let range = deleted;
+  for (const span of spansAround(tree, deleted.from, 1))
+    if (span.firstChild?.to === range.from && span.lastChild?.from === range.to) range = span;
+  return range;
 }
 
 /** Innermost first. */
