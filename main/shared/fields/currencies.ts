@@ -106,7 +106,7 @@ const SPELLINGS = [
 ] as const;
 
 /** The spellings of a currency, the most usual first: `$`, `US$`. */
-export function symbolsOf(currency: string): readonly string[] {
+function symbolsOf(currency: string): readonly string[] {
   const known = symbols.get(currency);
   if (known !== undefined) return known;
   const found = SPELLINGS.flatMap(([locale, currencyDisplay]) =>

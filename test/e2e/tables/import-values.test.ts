@@ -68,6 +68,7 @@ test('a teammate sees the values of an imported list as they were written', TIME
   await drop(page, 'Parts.csv', encode('品名,場所\nねじ、大,倉庫\nのこぎり,車\n', 'shift_jis'));
   await dialog.getByText('This file isn’t UTF-8. Choose its encoding.').waitFor();
   await page.getByTestId('sheet-folder').fill('Parts');
+  await page.getByTestId('sheet-folder').blur();
   await screenshotThemes(page, 'import-encoding');
   await page.getByTestId('charset').selectOption('shift_jis');
   await dialog.getByText('2 new rows').waitFor();
