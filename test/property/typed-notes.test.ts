@@ -68,6 +68,7 @@ const WITHIN: readonly Sample[] = [
   ['- milk\n- ¦\n- eggs', 'milk\n¦\neggs'],
   ['1. saw ¦\n2. plane', '1. saw ¦\n2. plane'],
   ['> Ben: ¦', 'Ben: ¦'],
+  ['+ a<br>b &amp; <a@example.org> ¦', 'ab & a@example.org ¦'],
 ];
 /** Here `¦` is an empty line, which can also take a date. */
 const BESIDE: readonly Sample[] = [

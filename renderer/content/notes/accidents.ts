@@ -38,8 +38,8 @@ const VERBATIM: ReadonlySet<string> = new Set(['URL', 'HTMLTag', 'Comment', 'Pro
 
 /** Whitespace, a line break in a cell, or a character of a script that has no spaces between words. */
 const GAP = String.raw`\s|<br>|[\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Myanmar}，：；！？]`;
-/** In a script without spaces, a number may precede a letter as it precedes a unit: `12円*3`. */
-const WORD_START = new RegExp(String.raw`(?:^|(?<!\d\S?)(?:${GAP})|\s|<br>)[\p{Ps}\p{Pi}\p{Pf}"'¿¡]*$`, 'u');
+/** In a script without spaces, a letter after an amount is its unit: `12円*3`. */
+const WORD_START = new RegExp(String.raw`(?:^|(?<![!-~\p{N}])(?:${GAP})|\s|<br>)[\p{Ps}\p{Pi}\p{Pf}"'¿¡]*$`, 'u');
 const WORD_END = new RegExp(String.raw`^[\p{Pe}\p{Pi}\p{Pf}"'.,;:!?…]*(?:$|${GAP}|\[\^)`, 'u');
 const FIRST_WORD = /^\S*?[\p{L}\p{N}\p{Sc}\p{So}]/u;
 /** How far the edge of a word is sought beside a mark. */
@@ -77,6 +77,7 @@ export class Accidents {
     if (PAIRS.has(name)) this.#checkPair(node);
     else if (VERBATIM.has(name) && offsetsOf(node).some((at) => this.#origins.isAdded(at))) this.#undoVerbatim(node);
     else if (name === 'Escape' || name === 'HardBreak') this.#checkBackslash(node);
+    else if (name === 'HorizontalRule') this.#checkRule(node);
     else if (name === 'OrderedList') this.#checkNumbers(node);
     else if (this.#isAccident(node) && this.#isNew(from, name))
       (name === 'CodeMark' || HTML_BLOCKS.has(name) ? this.#verbatim : this.#marks).push(from);
@@ -131,17 +132,30 @@ export class Accidents {
       // Code and the names of notes have no escapes, so only the opening mark can take one.
       return void this.#verbatim.push(...offsetsOf(opening));
     }
-    this.#marks.push(...offsetsOf(entered.includes(fault) ? fault : (entered[0] ?? fault)));
+    // A stored mark gets the backslash only if the entered one may open a pair of its own.
+    const mayOpen = !takesStoredMark && fault === opening && this.#startsWord(closing, node.from);
+    this.#marks.push(...offsetsOf(mayOpen || entered.includes(fault) ? fault : (entered[0] ?? fault)));
   }
 
   /** The mark that keeps a pair from enclosing whole words of one line. */
   #misplacedMark(node: SyntaxNode, opening: SyntaxNode, closing: SyntaxNode): SyntaxNode | undefined {
     const { doc } = this.#state;
     const { from, to } = contentOf(node.parent ?? node);
-    const before = doc.sliceString(Math.max(from, node.from - EDGE_CHARS_MAX), node.from);
     const isWords = !STYLES.has(node.name) || FIRST_WORD.test(doc.sliceString(opening.to, closing.from));
-    if (!WORD_START.test(before) || !isWords || doc.lineAt(node.from).to < node.to) return opening;
+    if (!this.#startsWord(opening, from) || !isWords || doc.lineAt(node.from).to < node.to) return opening;
     return WORD_END.test(doc.sliceString(node.to, Math.min(to, node.to + EDGE_CHARS_MAX))) ? undefined : closing;
+  }
+
+  /** @param start The offset before which no text counts. */
+  #startsWord({ from }: Span, start: number): boolean {
+    return WORD_START.test(this.#state.sliceDoc(Math.max(start, from - EDGE_CHARS_MAX), from));
+  }
+
+  /** Two dashes in a list item would make a rule with its marker. */
+  #checkRule(node: SyntaxNode): void {
+    if (!this.#origins.wasMarkup(node.from, 'ListMark')) return;
+    const isSign = (at: number): boolean => this.#origins.isEntered(at) && /\S/.test(this.#state.sliceDoc(at, at + 1));
+    this.#marks.push(...offsetsOf(node).filter(isSign).slice(0, 1));
   }
 
   /** An address or a tag that would show an added backslash becomes plain text. */

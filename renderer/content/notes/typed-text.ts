@@ -2,7 +2,7 @@
  * Keeps entered text visible as it was entered. If an edit makes markup by accident, the same transaction adds a
  * backslash escape. The parser stays CommonMark, so other programs read the same text.
  */
-import { ensureSyntaxTree, syntaxTree } from '@codemirror/language';
+import { ensureSyntaxTree, indentService, syntaxTree } from '@codemirror/language';
 import {
   EditorState,
   RangeSet,
@@ -89,7 +89,7 @@ function rangeOf({ changes }: Transaction, { entered, escapes }: Run): Span {
 /** The paragraph, heading, table or code block at an offset, or else the offset itself. */
 function blockAt(tree: Tree, at: number, side: -1 | 1): Span {
   for (const way of [side, -side] as (-1 | 1)[])
-    for (let node: SyntaxNode | null = tree.resolveInner(at, way); node !== null; node = node.parent)
+    for (let node: SyntaxNode | null = tree.resolve(at, way); node !== null; node = node.parent)
       if (node.type.is('LeafBlock') || node.name === 'Task' || node.name === 'TableRow') return node;
   return { from: at, to: at };
 }
@@ -124,7 +124,7 @@ function markupIn(tree: Tree, changes: ChangeDesc): Origins['wasMarkup'] {
   return (at, name) => {
     const shift = spanAt(kept, at)?.shift;
     if (shift === undefined) return false;
-    const node = tree.resolveInner(at + shift, 1);
+    const node = tree.resolve(at + shift, 1);
     // The second backslash of `\\` is text.
     return (node.name === name && (name !== 'Escape' || node.from === at + shift)) || node.parent?.name === name;
   };
@@ -179,4 +179,7 @@ const wholeEscapes = EditorView.atomicRanges.of(({ state, viewport }) =>
   RangeSet.of(escapesIn(state, viewport).map((at) => ATOM.range(at, at + 2))),
 );
 
-export const typedText: Extension = [typingRun, escaping, afterComposition, wholeEscapes];
+/** Enter keeps the line's indentation. The HTML parser would indent the line after a `<b>`. */
+const plainIndentation = indentService.of(() => null);
+
+export const typedText: Extension = [typingRun, escaping, afterComposition, plainIndentation, wholeEscapes];
