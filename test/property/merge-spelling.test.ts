@@ -90,3 +90,26 @@ test('a change to only the spelling of a number is kept', () => {
   ])
     assert.equal(spelt(base, siblings), one);
 });
+
+test('a respelled number follows its entry when another version shifts an array', () => {
+  const base = '[{"n":"a","p":1.0},{"n":"b","p":2.0}]';
+  const respelled = '[{"n":"a","p":1},{"n":"b","p":2},{"n":"c","p":3}]';
+  const shifted = base.replace('[', '[{"n":"z","p":9.0},');
+  for (const siblings of [
+    [respelled, shifted],
+    [shifted, respelled],
+  ])
+    assert.equal(spelt(base, siblings), respelled.replace('[', '[{"n":"z","p":9.0},'));
+  assert.equal(spelt('[1.1,"a"]', ['["b",1.1,"a"]', '[1.10,"a"]']), '["b",1.10,"a"]');
+});
+
+test('a respelled number in an array conflicts with its change, wherever the entry is', () => {
+  for (const [base, ...siblings] of [
+    ['[{"v":1.1}]', '[{"v":1.10}]', '[{"n":"z","v":1.1},{"v":1.2}]'],
+    ['[{"v":1.1},"a"]', '[{"v":1.10},"a"]', '[{"v":1.2},"a"]'],
+    ['[1,1,5]', '[1.0,1,5]', '[2,1,6]'],
+  ] as const)
+    assert.equal(spelt(base, siblings), null, base);
+  const [base, ...siblings] = ['[{"v":1.1}]', '[{"v":1.10},"a"]', '[{"v":1.2},"b"]'];
+  assert.equal(spelt(base, siblings, { 'field[]': { take: 'both' } }), null);
+});

@@ -4,7 +4,8 @@
  */
 import { rowsById } from './array-rows.ts';
 import { parseSource, type SourceNode } from './json-source.ts';
-import { jsonValueOfNode } from './json-value.ts';
+import { canonical, isArray, isObject, jsonValueOfNode, member, parseLossless, type Json } from './json-value.ts';
+import { hunks } from './text-diff.ts';
 
 interface Place {
   readonly from: number;
@@ -23,6 +24,7 @@ export interface NotationSources {
 
 /** A notation typed during the merge has priority, followed by one that a sibling gave to an unchanged number. */
 export function withNumbersOf(merged: string, { siblings, base, typed }: NotationSources): string {
+  const numbersIn = numberFinderOf(base ?? '');
   const [before, asked, ...others] = [base ?? '', typed ?? '', ...siblings].map(numbersIn);
   let text = '';
   let done = 0;
@@ -60,6 +62,7 @@ export function sourceFinderOf(text: string): SourceFinder {
 
 /** Whether one JSON text respells a number of the base that another changes or lacks, as with `1.1`, `1.10` and `1.2`. */
 export function hasContestedNotation(base: string, texts: readonly string[]): boolean {
+  const numbersIn = numberFinderOf(base);
   const versions = texts.map(numbersIn);
   return [...numbersIn(base)].some(([path, { text: was }]) => {
     const written = versions.map((numbers) => numbers.get(path)?.text).filter((text) => text !== was);
@@ -68,20 +71,50 @@ export function hasContestedNotation(base: string, texts: readonly string[]): bo
   });
 }
 
-/**
- * The numbers of a JSON text by path, in document order. Paths use the id of a row, and the index of any other item.
- */
-function numbersIn(text: string): Numbers {
-  const parsed = parseSource(text);
-  return new Map('root' in parsed ? placesIn(parsed.root, text, '') : []);
+/** Lists the numbers of a JSON text by path, in document order. A number has the path of its counterpart in `base`. */
+function numberFinderOf(base: string): (text: string) => Numbers {
+  const before = parseLossless(base) ?? null;
+  return (text) => {
+    const parsed = parseSource(text);
+    return new Map('root' in parsed ? placesIn(parsed.root, text, '', before) : []);
+  };
 }
 
-function placesIn(node: SourceNode, text: string, path: string): readonly (readonly [string, Place])[] {
+function placesIn(node: SourceNode, text: string, path: string, base: Json): readonly (readonly [string, Place])[] {
   const { from, to } = node;
   if (node.kind === 'number') return [[path, { from, to, text: text.slice(from, to) }]];
   if (node.kind === 'object')
-    return node.parts.flatMap(({ name, value }) => placesIn(value, text, `${path}.${JSON.stringify(name)}`));
+    return node.parts.flatMap(({ name, value }) =>
+      placesIn(value, text, `${path}.${JSON.stringify(name)}`, (isObject(base) ? member(base, name) : null) ?? null),
+    );
   if (node.kind !== 'array') return [];
-  const ids = [...(rowsById(jsonValueOfNode(node, text) ?? null)?.keys() ?? node.parts.keys())];
-  return node.parts.flatMap((item, index) => placesIn(item, text, `${path}[${ids[index]}]`));
+  const value = jsonValueOfNode(node, text) ?? null;
+  const pairs = counterpartsOf(isArray(value) ? value : [], isArray(base) ? base : []);
+  return node.parts.flatMap((item, index) => {
+    const [name, before = null] = pairs[index] ?? [index];
+    return placesIn(item, text, `${path}[${name}]`, before);
+  });
+}
+
+/**
+ * Names each entry, and finds it in the base. Rows are paired by id, and arrays without texts or objects by index. Other
+ * entries are paired by a diff, in which a changed entry has a counterpart only if its hunk keeps its length.
+ */
+function counterpartsOf(
+  entries: readonly Json[],
+  base: readonly Json[],
+): readonly (readonly [name: string | number, before?: Json | undefined])[] {
+  const [rows, oldRows] = [rowsById(entries), rowsById(base)];
+  if (rows !== undefined) return [...rows.keys()].map((id) => [id, oldRows?.get(id)]);
+  if (!base.some((entry) => typeof entry === 'string' || isObject(entry)))
+    return entries.map((_, at) => [at, base[at]]);
+  const edits = hunks(base.map(canonical), entries.map(canonical));
+  let [next, shift] = [0, 0];
+  return entries.map((_, index) => {
+    let edit = edits[next];
+    for (; edit !== undefined && edit.to + edit.added <= index; edit = edits[(next += 1)])
+      shift += edit.removed - edit.added;
+    const isNew = edit !== undefined && edit.to <= index && edit.added !== edit.removed;
+    return isNew ? [`+${index}`] : [index + shift, base[index + shift]];
+  });
 }
