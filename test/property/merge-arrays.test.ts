@@ -77,6 +77,31 @@ test('keeping both keeps each run whole, wherever it is and whatever else is dis
   );
 });
 
+test('runs in an array that the base lacks are kept whole', () => {
+  fc.assert(
+    fc.property(runs, fc.constantFrom({}, { args: null }), fc.boolean(), (added, base, hasBystander) => {
+      fc.pre(sharesSome(added));
+      const versions = [...added.map((args) => ({ args })), ...(hasBystander ? [{ ...base, other: 'x' }] : [])];
+      const model = mergeModel(jsonReading(base, versions));
+      const both = bothOf(model.decisions.find(({ label }) => label === 'args')!);
+      assert.deepEqual(both, { is: 'value', value: distinct(added) });
+    }),
+    RUNS,
+  );
+});
+
+test('keeping both is not offered if it would split a run that replaces entries', () => {
+  const bothIn = (base: string, ...versions: string[]): unknown => {
+    const recordOf = (words: string) => ({ args: words.split(' ') });
+    const both = bothOf(mergeModel(jsonReading(recordOf(base), versions.map(recordOf))).decisions[0]!);
+    return both?.is === 'value' ? both.value : undefined;
+  };
+  assert.equal(bothIn('x -v', 'x --exclude tmp', 'x --exclude log'), undefined);
+  assert.equal(bothIn('x -v -n', 'x --exclude tmp', 'x -v -n --exclude log'), undefined);
+  assert.equal(bothIn('-e a -e b -v', '-e a -e b -n', '-e a -e b -z'), undefined);
+  assert.deepEqual(bothIn('x old', 'x oak', 'x steel'), ['x', 'oak', 'steel']);
+});
+
 test('a column of several values unites what people add', () => {
   const specs = [{ field: 'tags', label: 'Tags', kind: 'choices' }] as const;
   fc.assert(

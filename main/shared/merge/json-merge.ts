@@ -205,9 +205,12 @@ function withContestedNotation({ names, sources }: Path, { base, cells }: Versio
 function wholeRunsOf(path: Path, versions: Versions): Cell | undefined {
   const { names, declared, multiValue = multiValueColumns(specsOf(declared)) } = path;
   const isColumn = names.length === 1 && multiValue.some(({ field }) => field === names[0]);
-  if (versions.base?.is !== 'value' || isColumn) return undefined;
-  const values = living(versions).map((cell) => (cell.is === 'value' ? cell.value : null));
-  const list = listWithWholeRuns(versions.base.value, values);
+  const { base } = versions;
+  if (base === undefined || isColumn) return undefined;
+  const valueOf = (cell: Cell): Json => (cell.is === 'value' ? cell.value : null);
+  // If the base has no array yet, each version's array is one inserted run.
+  const values = living(versions).map((cell) => (sameCell(cell, base) ? (valueOf(cell) ?? []) : valueOf(cell)));
+  const list = listWithWholeRuns(valueOf(base) ?? [], values);
   return list === undefined ? undefined : cellOf(list);
 }
 

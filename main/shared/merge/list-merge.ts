@@ -4,7 +4,7 @@ import { declaredKind } from '../fields/column-types.ts';
 import { canonical, isArray, isObject, member, type Json } from './json-value.ts';
 import { mergeLines, withWholeRuns } from './line-merge.ts';
 import { unlawfulLines } from './merge-law.ts';
-import { hunks } from './text-diff.ts';
+import { hunks, type Hunk } from './text-diff.ts';
 
 /** `undefined` if the values are not lists of texts or objects, or if a person has to decide. */
 export function joinedList(base: Json, values: readonly Json[]): Json | undefined {
@@ -25,6 +25,26 @@ export function listWithWholeRuns(base: Json, values: readonly Json[]): Json | u
   const entries = new Map(all.map((entry) => [lineOf(entry), entry]));
   const sides = values.map((value) => value.map(lineOf));
   return withWholeRuns(base.map(lineOf), sides, (line) => line)?.map((line) => entries.get(line) ?? null);
+}
+
+/** The entries of all arrays, each once. */
+export function unionOf(lists: readonly (readonly Json[])[]): readonly Json[] {
+  return [...new Map(lists.flat().map((entry) => [canonical(entry), entry])).values()];
+}
+
+/** Whether `unionOf` keeps every run that a version inserted whole, and drops no entry that a version repeats. */
+export function unionKeepsRuns(base: Json, lists: readonly (readonly Json[])[]): boolean {
+  const before = isArray(base) ? base.map(canonical) : [];
+  const union = unionOf(lists).map(canonical);
+  const places = new Map(union.map((entry, at) => [entry, at]));
+  return lists.every((list) => {
+    const entries = list.map(canonical);
+    const isWhole = ({ to, added }: Hunk): boolean => {
+      const start = places.get(entries[to] ?? '') ?? 0;
+      return entries.slice(to, to + added).every((entry, offset) => union[start + offset] === entry);
+    };
+    return new Set(entries).size === entries.length && hunks(before, entries).every(isWhole);
+  });
 }
 
 /** The columns of several values, without their other properties. */

@@ -9,7 +9,8 @@ import {
   type Combination,
   type Decision,
 } from '../../../../main/shared/merge/decision.ts';
-import { canonical, isArray, type Json } from '../../../../main/shared/merge/json-value.ts';
+import { isArray, type Json } from '../../../../main/shared/merge/json-value.ts';
+import { unionKeepsRuns, unionOf } from '../../../../main/shared/merge/list-merge.ts';
 import { isBlankLine, isItem } from '../../../../main/shared/merge/outline.ts';
 import { splitLinesWithEndings } from '../../../../main/shared/merge/text-diff.ts';
 import { isItemDecision, type ChecklistDecision } from '../checklists/items.ts';
@@ -42,9 +43,15 @@ function bothValues(decision: Decision, changed: readonly Json[]): Cell | undefi
     values.every((value) => (declared?.combination ?? fieldKindOfValue(value).combination?.(value)) === combination);
   if (values.length < 2) return undefined;
   if (values.every(isString) && allows('join')) return joined ?? bothTexts(decision, values);
-  if (values.every(isArray) && allows('union'))
-    return joined ?? cellOf([...new Map(values.flat().map((entry) => [canonical(entry), entry])).values()]);
-  return undefined;
+  return values.every(isArray) && allows('union') ? (joined ?? bothLists(decision, values)) : undefined;
+}
+
+/** Outside a column of several values, a union must not split a run or hide the spelling of a number. */
+function bothLists({ base, declared }: Decision, lists: readonly (readonly Json[])[]): Cell | undefined {
+  const before = base?.is === 'value' ? base : undefined;
+  const isSafe =
+    declared?.combination === 'union' || (before?.isLiteral !== true && unionKeepsRuns(before?.value ?? [], lists));
+  return isSafe ? cellOf(unionOf(lists)) : undefined;
 }
 
 /** Applies all changes to one text. If they overlap, only list items and texts that share no words are concatenated. */

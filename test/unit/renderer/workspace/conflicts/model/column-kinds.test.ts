@@ -82,7 +82,8 @@ test('values that do not fit their column, or are empty, are not combined', () =
 
 test('an undeclared field is combined only if it holds words or a list without numbers', () => {
   assert.deepEqual(offers(CASES.text[0]), ['Lab Yard']);
-  assert.deepEqual(offers(CASES.choices[0]), [['steel', 'brass']]);
+  assert.deepEqual(offers([['oak'], ['steel'], ['brass']]), [['steel', 'brass']]);
+  assert.deepEqual(offers(CASES.choices[0]), []);
   const single: readonly Values[] = [
     [29, 31, 33],
     ['29,00 €', '31,00 €', '33,00 €'],

@@ -18,7 +18,7 @@ const valueOf = (outcome: Outcome): string | undefined =>
 const model = mergeModel(
   jsonReading({ n: 10, s: 'x', t: null }, [
     { n: 12, s: 'y', t: ['a', 'b'] },
-    { n: 9, s: 'z', t: ['a', 'c'] },
+    { n: 9, s: 'z', t: ['c'] },
   ]),
   counts('n'),
 );
