@@ -72,12 +72,15 @@ export async function findTotalRows(table: Table, isLastOnly = false): Promise<T
   const exactIn = (totals: Found): number => totals.filter(({ error }) => error < EXACT).length;
   const [best = []] = found.toSorted((a, b) => exactIn(b) - exactIn(a) || b.length - a.length);
   if (best.length === 0) return undefined;
-  const isClear = best.length > 1 ? isTotalLabel : isPlainLabel;
+  const hasGrandTotal = last.cells.some(isPlainLabel);
+  // "Tools Total" is spelled like "Colgate Total", so its label alone does not decide.
+  const isClear = ({ row, at }: Found[number]): boolean =>
+    row.cells.some(best.length > 1 && (hasGrandTotal || isSetApart(at)) ? isTotalLabel : isPlainLabel);
   return {
     rows: best.map(({ row }) => row.number),
     isCertain:
       best.at(-1)?.row === (best.length > 1 ? last : table.rows.at(-1)) &&
-      best.every(({ row, error }) => error < EXACT && row.cells.some(isClear)),
+      best.every((total) => total.error < EXACT && isClear(total)),
   };
 }
 
@@ -88,9 +91,24 @@ function innerTotals(
   isSetApart: (at: number) => boolean,
 ): Found | undefined {
   const last = list.rows.at(-1);
+  const isComplete = (totals: Found): boolean =>
+    totals.at(-1)?.row === last && totals.every(({ error }) => error < EXACT);
+  const hasLabel = (at: number, isLabel: typeof isPlainLabel): boolean =>
+    isLabelled[at] === true && list.rows[at]?.cells.some(isLabel) === true;
+  // A row that a later total counts is a record, so the reading with the fewest totals comes first.
+  const isLast = (at: number): boolean => at === list.rows.length - 1;
+  const fewest = groupTotals(
+    list,
+    (at) => hasLabel(at, isSubtotalLabel) || (isLast(at) && isLabelled[at] === true),
+    ROUNDED,
+  );
+  if (isComplete(fewest)) return fewest.length > 1 ? fewest : undefined;
   const labelled = groupTotals(list, (at) => isLabelled[at] === true, ROUNDED);
-  // A record may repeat the number above it.
-  const isEvident = labelled.some(({ row, terms }) => terms > 1 || row.cells.some(isSubtotalLabel));
+  // A record may repeat the number above it, or equal the sum of two.
+  const isEvident = labelled.some(({ at, terms }) => {
+    const isLikely = isSetApart(at) || hasLabel(at, isPlainLabel) || isComplete(labelled);
+    return hasLabel(at, isSubtotalLabel) || terms >= (isLikely ? ROWS_MIN : UNLABELLED_TERMS_MIN);
+  });
   if (isEvident && labelled.some(({ row }) => row !== last)) return labelled;
   const unlabelled = groupTotals(list, isSetApart, EXACT);
   if (unlabelled.length > 1 && unlabelled.at(-1)?.row === last && unlabelled.some(({ terms }) => terms > 1))
@@ -112,6 +130,8 @@ interface List {
 
 type Found = readonly {
   readonly row: TableRow;
+  /** The row's index in its list. */
+  readonly at: number;
   /** The relative difference between the row's cell and the sum above it. */
   readonly error: number;
   /** The number of terms other than 0. */
@@ -126,7 +146,7 @@ function finalTotal({ rows, amounts, isFirstEmpty }: List): Found {
   const error = Math.abs(terms.reduce((sum, term) => sum + term, 0) / total - 1);
   const termsMin = isFirstEmpty ? ROWS_MIN : UNLABELLED_TERMS_MIN;
   const addsUp = hasLabelWord(row) ? error < ROUNDED : error < EXACT && terms.length >= termsMin;
-  return addsUp || row.cells.some(isPlainLabel) ? [{ row, error, terms: terms.length }] : [];
+  return addsUp || row.cells.some(isPlainLabel) ? [{ row, at: rows.length - 1, error, terms: terms.length }] : [];
 }
 
 /** The candidates that sum one or several of the groups above them, or whose label leaves no doubt. */
@@ -139,10 +159,10 @@ function groupTotals({ rows, amounts }: List, isCandidate: (at: number) => boole
     const amount = amounts[at];
     if (amount === undefined) continue;
     if (isCandidate(at) && (amount !== 0 || row.cells.some(isTotalLabel))) {
-      let best = { row, error: Number.POSITIVE_INFINITY, terms: 0 };
+      let best = { row, at, error: Number.POSITIVE_INFINITY, terms: 0 };
       for (const start of [...starts.slice(0, 1), ...starts.slice(-NESTED_GROUPS_MAX)]) {
         const error = Math.abs(sum - start.sum - amount) / (Math.abs(amount) || 1);
-        if (error < best.error) best = { row, error, terms: count - start.count };
+        if (error < best.error) best = { row, at, error, terms: count - start.count };
       }
       if (best.error < tolerance || row.cells.some(at === rows.length - 1 ? isPlainLabel : isSubtotalLabel)) {
         found.push(best);

@@ -2,25 +2,22 @@
  * Amounts that records store as strings, because the user's spreadsheet had them that way: `1.516,17 €`, `99.50`. They
  * keep their spelling, but are sorted, filtered and summed by value.
  */
-import { signIn } from './currencies.ts';
+import { currencyOf, isSignOf, signIn } from './currencies.ts';
 import { decimalMarkIn, readAmount, type DecimalMark } from '../merge/amounts.ts';
 
 /** A leading zero marks a code, not an amount. */
 export const LEADING_ZERO = /^0\d/;
 const CODE = /^[A-Z]{3}$/;
-/** Digits with at least two decimals, of which the last is a zero. */
-const PADDED = /^(-?\d+)[.,](\d+0)$/;
-/** Versions and sections reach `1.10` and `1.20` even in a list that lacks the numbers before them. */
-const USUAL_MINORS: readonly string[] = ['10', '20'];
 /** Most currencies have fewer decimals than this. The Kuwaiti dinar is one of the exceptions. */
 const THOUSAND_DIGITS = 3;
 
 /**
- * The decimal mark of a column of amounts. Unless each text has a currency or `hasPaddedAmount` holds, some must have
- * decimals, and all of these the same number, because `1.9` and `1.10` are versions or section numbers.
+ * The decimal mark of a column of amounts. Unless each text has a currency, some must have decimals, and all of these
+ * the same number, because `1.9` and `1.10` are versions or section numbers.
+ * @param currency The currency that a symbol such as `Ft` is known to mean. Otherwise that symbol may be a unit.
  * @returns `undefined` if the texts are not amounts.
  */
-export function decimalMarkOf(texts: readonly string[]): DecimalMark | undefined {
+export function decimalMarkOf(texts: readonly string[], currency = ''): DecimalMark | undefined {
   const isWhole = (mark: DecimalMark): boolean =>
     texts.every((text) => readAmount(text, mark)?.decimals === 0 && isMoney(text));
   const mark = decimalMarkIn(texts) ?? (['.', ','] as const).find(isWhole);
@@ -31,21 +28,12 @@ export function decimalMarkOf(texts: readonly string[]): DecimalMark | undefined
     if (amount === undefined) return undefined;
     if (amount.decimals > 0) decimals.add(amount.decimals);
   }
+  const signs = [...new Set(texts.flatMap((text) => signIn(text) ?? []))];
+  if (signs.some((sign) => !CODE.test(sign) && !isSignOf(sign, currency) && currencyOf(sign) === undefined))
+    return undefined;
   if (decimals.size === 1) return mark;
   // Beside `2.50 €`, `1.500 €` is a thousand with the other mark.
-  const isMoneyColumn = !decimals.has(THOUSAND_DIGITS) && texts.every(isMoney);
-  return isMoneyColumn || hasPaddedAmount(texts, mark) ? mark : undefined;
-}
-
-/** Whether a text has a trailing zero that only an amount explains: `1,10` or `1.50`, but not `1.30` after `1.29`. */
-export function hasPaddedAmount(texts: readonly string[], mark: DecimalMark): boolean {
-  const all = new Set(texts);
-  return texts.some((text) => {
-    const [, whole, fraction] = PADDED.exec(text) ?? [];
-    // `1,250` beside `2,5` may be a thousand in a file with mixed notations.
-    if (fraction === undefined || (fraction.length === THOUSAND_DIGITS && whole !== '0')) return false;
-    return mark === ',' || !(USUAL_MINORS.includes(fraction) || all.has(`${whole}.${Number(fraction) - 1}`));
-  });
+  return !decimals.has(THOUSAND_DIGITS) && texts.every(isMoney) ? mark : undefined;
 }
 
 /**

@@ -43,17 +43,15 @@ export function signIn(text: string): string | undefined {
   return text.match(SIGNS)?.find((sign) => CODE.test(sign) || isSymbol(sign));
 }
 
-let systemRegion: string | undefined;
-
 /**
  * The ISO 4217 code of a sign. The system's region decides which dollar `$` is. Outside its region, a word such as `kr`
  * has no code.
  */
 export function currencyOf(sign: string): string | undefined {
   if (CODES.has(sign)) return sign;
-  systemRegion ??= new Intl.Locale(new Intl.NumberFormat().resolvedOptions().locale).region ?? '';
+  const { region = '' } = new Intl.Locale(new Intl.NumberFormat().resolvedOptions().locale);
   const candidates = possibleCurrencies(sign);
-  const local = currencyOfRegion(candidates, systemRegion);
+  const local = currencyOfRegion(candidates, region);
   if (local !== undefined || WORD.test(sign)) return local;
   if (candidates.length === 1) return candidates[0];
   return candidates.find((currency) => symbolsOf(currency)[0] === plainSymbol(sign));

@@ -17,7 +17,6 @@ import { hasChoices } from '../../../shared/columns/choices.ts';
 import { t } from '../../../shared/formula/messages.ts';
 import { columnsOfHeadings } from '../../../shared/meaning/columns.ts';
 import { kindOfTexts } from '../../../shared/meaning/values.ts';
-import { hasPaddedAmount } from '../../../shared/fields/amounts.ts';
 import { cellToText, isEmpty, type Cell } from '../../../shared/fields/cell.ts';
 import { isGeneralNumber, isNumeric, isPlainNumber, baseOf } from '../../../shared/fields/column-types.ts';
 import { parseDateToIso, withoutTime } from '../../../shared/fields/spellings.ts';
@@ -28,8 +27,10 @@ import { holdsBarcodes } from './barcodes.ts';
 import { BARE_NUMBER, isExactNumber, readCell, readingKind } from './declared-cells.ts';
 import {
   amountsIn,
+  arePaddedPrices,
   asInferred,
   numberProposal,
+  PLAIN_NUMBER,
   proposeKind,
   withDistinctChoices,
   type Amounts,
@@ -47,13 +48,14 @@ import {
   markWarning,
   misfitWarning,
   serialWarning,
-  looseAmountWarning,
+  mixedAmountWarning,
+  soleAmountWarning,
   spellingWarning,
   textColumnWarning,
   textWarning,
 } from './column-warnings.ts';
 import { numberJson, DECIMAL_MARKS, spelledNumbers } from './spelled-numbers.ts';
-import { numberOf } from '../../../shared/merge/amounts.ts';
+import { decimalMarkIn, numberOf } from '../../../shared/merge/amounts.ts';
 
 export interface Folder {
   readonly declared: readonly ColumnSpec[];
@@ -131,7 +133,7 @@ export async function planColumns(table: KeyedTable, folder: Folder, options: Pl
       ambiguityWarning(source.column, candidates, table) ??
       serialWarning(column, matches[table.columns.indexOf(source.column)], table.rows) ??
       currencyWarning(column, source.openSign) ??
-      (source.hasBarcodes && options.keepsText === false ? barcodeWarning(column, table.rows) : undefined) ??
+      (source.hasBarcodes && options.keepsText !== true ? barcodeWarning(column, table.rows) : undefined) ??
       assumedWarning(column, table.rows) ??
       markWarning(column, table.rows) ??
       (column.kind === 'number' ? source.spelling : undefined) ??
@@ -244,12 +246,14 @@ function spellingOf(
   column: Column,
   { declared, isNew }: { readonly declared: ColumnSpec | undefined; readonly isNew: boolean },
   { rows }: KeyedTable,
-  { keepsText, readsAmounts }: PlanOptions,
+  { choices, keepsText, readsAmounts }: PlanOptions,
 ): Pick<Source, 'spelling' | 'staysText'> {
   const isBound = declared !== undefined && declared.inferredKind !== declared.kind;
-  if (keepsText === undefined || isBound) return { spelling: undefined, staysText: false };
+  if (isBound) return { spelling: undefined, staysText: false };
+  const mixed = isNew && choices.get(column.index)?.kind === undefined ? mixedAmountWarning(column, rows) : undefined;
+  if (keepsText === undefined) return { spelling: mixed, staysText: false };
   const spelling =
-    spellingWarning(column, rows) ?? (isNew && !readsAmounts ? looseAmountWarning(column, rows) : undefined);
+    spellingWarning(column, rows) ?? mixed ?? (isNew && !readsAmounts ? soleAmountWarning(column, rows) : undefined);
   return { spelling, staysText: keepsText && spelling !== undefined };
 }
 
@@ -330,7 +334,7 @@ function withNumbers(
   if (staysText || column.isTyped || (spec === undefined ? column.kind !== 'text' : !isNumeric(spec.kind)))
     return column;
   const textOf = (cell: Cell | undefined): string => cellToText(cell).trim();
-  const paddedMark = spec && markOfPaddedAmounts(cells);
+  const paddedMark = spec && markOfPaddedAmounts(cells, choices.get(column.index)?.kind !== undefined);
   // Most columns end here, before their cells are collected.
   if (!paddedMark && DECIMAL_MARKS.every((mark) => numberJson(textOf(cells[0]), mark, readsAmounts) === undefined))
     return column;
@@ -345,11 +349,14 @@ function withNumbers(
   return found === undefined ? column : { ...column, ...found, kind: 'number' };
 }
 
-/** The decimal mark of plain amounts such as `1,50` and `2,5`, whose trailing zeros are no sign of a code. */
-function markOfPaddedAmounts(cells: readonly Cell[]): Column['decimalMark'] {
-  const { isPlain, decimalMark } = amountsIn(cells) ?? {};
-  const texts = isPlain === true ? cells.map((cell) => cellToText(cell).trim()) : [];
-  return decimalMark && hasPaddedAmount(texts, decimalMark) ? decimalMark : undefined;
+/**
+ * The decimal mark of amounts such as `1,50` and `2,5`, whose trailing zeros are no sign of a code.
+ * @param isChosen The user has chosen a numeric kind, so `1.50` is no version either.
+ */
+function markOfPaddedAmounts(cells: readonly Cell[], isChosen: boolean): Column['decimalMark'] {
+  const texts = cells.map((cell) => cellToText(cell).trim());
+  if (isChosen) return texts.every((text) => PLAIN_NUMBER.test(text)) ? decimalMarkIn(texts) : undefined;
+  return arePaddedPrices(texts) && amountsIn(cells)?.isPlain === true ? ',' : undefined;
 }
 
 function matchedColumn(read: Source, declared: ColumnSpec): Column {

@@ -3,6 +3,7 @@ import type { ColumnSpec } from '../../../contract/index.ts';
 import type { Phrase } from '../../../contract/phrase.ts';
 import type { SheetWarning } from '../../../contract/exchange/sheet-report.ts';
 import { formerNames, hasChoices } from '../../../shared/columns/choices.ts';
+import { decimalMarkOf } from '../../../shared/fields/amounts.ts';
 import { CalendarDate, cellToText, isEmpty, type Cell } from '../../../shared/fields/cell.ts';
 import { baseOf } from '../../../shared/fields/column-types.ts';
 import { currencyOf, isSignOf, possibleCurrencies, signIn } from '../../../shared/fields/currencies.ts';
@@ -11,12 +12,12 @@ import { choiceNamed, foldSpacing, listEntries } from '../../../shared/fields/ki
 import { dateKind } from '../../../shared/fields/kinds/date.ts';
 import { parseDateToIso, withoutTime } from '../../../shared/fields/spellings.ts';
 import { firstReadings } from '../../../shared/meaning/values.ts';
-import { haveFormat, numberOf, readingsOf } from '../../../shared/merge/amounts.ts';
+import { numberOf, readingsOf } from '../../../shared/merge/amounts.ts';
 import { t } from '../../../shared/messages/sheets.ts';
 import { isFormulaError, type TableRow } from '../sheet.ts';
 import type { Column } from '../table.ts';
 import { declaredJson, readCell } from './declared-cells.ts';
-import { amountsIn } from './proposals.ts';
+import { amountsIn, arePaddedPrices } from './proposals.ts';
 import { DECIMAL_MARKS, numberJson } from './spelled-numbers.ts';
 
 interface Filled {
@@ -100,15 +101,26 @@ export function spellingWarning(column: Column, rows: readonly TableRow[]): Shee
   return undefined;
 }
 
-/** The warning for a new column that is read as amounts by a single spelling, or by several numbers of decimals. */
-export function looseAmountWarning(column: Column, rows: readonly TableRow[]): SheetWarning | undefined {
+/** The warning for a new column that is read as amounts by a single spelling, such as a repeated `1.00`. */
+export function soleAmountWarning(column: Column, rows: readonly TableRow[]): SheetWarning | undefined {
+  if (column.isTyped || column.kind !== 'text') return undefined;
+  const filled = filledIn(column, rows);
+  const [first] = filled;
+  if (first === undefined || filled.some(({ text }) => text !== first.text)) return undefined;
+  const isRead = amountsIn(filled.map(({ text }) => text))?.isPlain === true;
+  return isRead ? readAsNumber(column, first, first.text.replace(',', '.')) : undefined;
+}
+
+/** The warning for a new column of prices such as `1,50` and `2,5`, which could also be lists. */
+export function mixedAmountWarning(column: Column, rows: readonly TableRow[]): SheetWarning | undefined {
   if (column.isTyped || column.kind !== 'text') return undefined;
   const filled = filledIn(column, rows);
   const texts = filled.map(({ text }) => text);
-  const padded = filled.find(({ text }) => /[.,]\d*0$/.test(text)) ?? filled[0];
-  if (padded === undefined || amountsIn(texts)?.isPlain !== true) return undefined;
-  const isUniform = new Set(texts).size > 1 && haveFormat(texts, undefined);
-  return isUniform ? undefined : readAsNumber(column, padded, padded.text.replace(',', '.'));
+  const padded = filled.find(({ text }) => /^-?\d+,\d+0$/.test(text));
+  const isMixed = padded !== undefined && arePaddedPrices(texts) && decimalMarkOf(texts) === undefined;
+  return isMixed && amountsIn(texts)?.isPlain === true
+    ? readAsNumber(column, padded, padded.text.replace(',', '.'))
+    : undefined;
 }
 
 export function barcodeWarning(column: Column, rows: readonly TableRow[]): SheetWarning | undefined {

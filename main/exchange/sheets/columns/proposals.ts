@@ -1,7 +1,7 @@
 /** Proposes the kind of a new column from its cells. */
 import { CHOICES_MAX, NAME_CHARS_MAX } from '../../../data/columns/validation.ts';
 import type { ColumnSpec, DeclaredKind } from '../../../contract/index.ts';
-import { decimalMarkOf, hasPaddedAmount } from '../../../shared/fields/amounts.ts';
+import { decimalMarkOf, LEADING_ZERO } from '../../../shared/fields/amounts.ts';
 import { CalendarDate, cellToText, type Cell } from '../../../shared/fields/cell.ts';
 import { currencyOf, decimalsOf, isSignOf, signIn } from '../../../shared/fields/currencies.ts';
 import { isColumnKind } from '../../../shared/fields/kinds.ts';
@@ -21,7 +21,10 @@ export interface Amounts extends AmountFormat {
 }
 
 const PLAIN_DECIMAL = /^-?(?:0|[1-9]\d*)[.,]\d+$/;
-const PLAIN_NUMBER = /^-?(?:0|[1-9]\d*)(?:[.,]\d+)?$/;
+export const PLAIN_NUMBER = /^-?(?:0|[1-9]\d*)(?:[.,]\d+)?$/;
+const PADDED = /,\d+0$/;
+/** Beside `2,5`, this may be a thousand in a file with mixed notations. */
+const PADDED_OR_THOUSANDS = /^-?[1-9]\d*,\d\d0$/;
 const DECIMALS_MAX = 15;
 /** A column with more distinct texts is not proposed as a choice. */
 const PROPOSED_CHOICES_MAX = 12;
@@ -44,7 +47,7 @@ export function amountsIn(
   // Most columns of text end here, before all their cells are collected.
   if (cells.length === 0 || (readAmount(first, '.') ?? readAmount(first, ',')) === undefined) return undefined;
   const texts = [...new Set(cells.map((cell) => cellToText(cell).trim()))];
-  const decimalMark = decimalMarkOf(texts);
+  const decimalMark = markOf(texts, chosen);
   if (decimalMark === undefined) return undefined;
   let decimals = 0;
   const currencies = new Set<string | undefined>();
@@ -58,7 +61,7 @@ export function amountsIn(
   }
   const [currency] = currencies;
   if (currencies.size > 1 || currencies.has(undefined) || decimals > DECIMALS_MAX) return undefined;
-  const isPlain = arePlainAmounts(texts, decimalMark);
+  const isPlain = arePlainAmounts(texts);
   const amounts: Amounts = {
     decimalMark,
     isPlain,
@@ -68,14 +71,29 @@ export function amountsIn(
   return cells.length > 1 || isAmountAlone(first, amounts, isUsual) ? amounts : undefined;
 }
 
+function markOf(texts: readonly string[], currency: string): DecimalMark | undefined {
+  return decimalMarkOf(texts, currency) ?? (arePaddedPrices(texts) ? ',' : undefined);
+}
+
 function isAmountAlone(text: string, amounts: Amounts, isUsual?: (amounts: Amounts) => boolean): boolean {
   const isNegative = text.startsWith('-') && PLAIN_DECIMAL.test(text);
   return amounts.currency !== undefined || isNegative || isUsual?.(amounts) === true;
 }
 
+/**
+ * Whether the texts are amounts with a decimal comma, some of them padded: `1,50`, `2,5`, `12`. With a point, they may
+ * be versions or section numbers. Two texts with the same value, as `1,1` and `1,10` have, may be lists.
+ */
+export function arePaddedPrices(texts: readonly string[]): boolean {
+  if (!texts.some((text) => PADDED.test(text))) return false;
+  if (texts.some((text) => LEADING_ZERO.test(text) || PADDED_OR_THOUSANDS.test(text))) return false;
+  const values = new Set(texts.map((text) => readAmount(text, ',')?.value));
+  return !values.has(undefined) && values.size === new Set(texts).size;
+}
+
 /** One repeated value, such as `1.10`, may be a version, but `0.00` and `-4.50` are amounts. */
-function arePlainAmounts(texts: readonly string[], mark: DecimalMark): boolean {
-  if (texts.length > 1 && texts.every((text) => PLAIN_NUMBER.test(text)) && hasPaddedAmount(texts, mark)) return true;
+function arePlainAmounts(texts: readonly string[]): boolean {
+  if (texts.length > 1 && texts.every((text) => PLAIN_NUMBER.test(text)) && arePaddedPrices(texts)) return true;
   return texts.every((text) => PLAIN_DECIMAL.test(text) && (texts.length > 1 || /^-|[.,]0{2,}$/.test(text)));
 }
 

@@ -51,7 +51,7 @@ export const NUMERIC: Omit<Declared<number>, 'icon'> = {
   combination: 'none',
   sheetFormat: ({ decimals }) => amountSheetFormat(decimals),
   converter(spec, texts) {
-    const mark = decimalMarkOf(texts) ?? decimalMarkIn(texts);
+    const mark = decimalMarkOf(texts, spec.currency) ?? decimalMarkIn(texts);
     const units = new Set(texts.map(unitIn).filter((unit) => unit !== ''));
     // Dropping a unit must not make different amounts look alike, and `50%` could mean 50 or 0.5.
     const canDrop = (unit: string): boolean => this.acceptsUnit?.(unit, spec) ?? (units.size === 1 && unit !== '%');

@@ -3,7 +3,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { encode } from 'iconv-lite-v1/web';
 import writeWorkbookFile from 'write-excel-file/node';
+import { isGarbled } from '../../../../../main/exchange/sheets/code-page.ts';
 import { importSheet, type SheetImport } from '../../../../../main/exchange/sheets/index.ts';
+import { decimalMarkOf } from '../../../../../main/shared/fields/amounts.ts';
 import { type Bucket, openBucket } from './bucket.ts';
 import { workbookWith } from './formula-workbook.ts';
 
@@ -27,26 +29,38 @@ async function take(file: string | Uint8Array, options: Partial<SheetImport>, in
 const fileOf = (cells: readonly string[], prefix = 'r'): string =>
   `id;v\n${cells.map((cell, at) => `${prefix}${at};${cell}\n`).join('')}`;
 
-test('prices are numbers, whether or not they are padded with zeros', async () => {
-  for (const mark of [',', '.'])
-    for (const [options, named] of [
-      [WINDOW, []],
-      [PROGRAM, ['2 READ_AS_NUMBER']],
-    ] as const) {
-      const cells = ['1,50', '2,5', '12', '2,50'].map((cell) => cell.replace(',', mark));
-      const first = await take(fileOf(cells), options);
-      assert.deepEqual([first.values, first.named], [[1.5, 2.5, 12, 2.5], named]);
-      assert.equal((await take(fileOf(cells), options, first.bucket)).written, 0);
-      const { bucket } = await take(fileOf(['7']), options);
-      assert.deepEqual((await take(fileOf(cells, 's'), options, bucket)).values, [7, 1.5, 2.5, 12, 2.5]);
-    }
-  assert.deepEqual((await take(fileOf(['1,50 €', '2,5 €', '12 €']), WINDOW)).values, [1.5, 2.5, 12]);
+test('prices with a decimal comma are numbers, whether or not they are padded with zeros', async () => {
+  for (const options of [WINDOW, PROGRAM]) {
+    const cells = ['1,50', '2,5', '12', '1,10'];
+    const first = await take(fileOf(cells), options);
+    assert.deepEqual([first.values, first.named], [[1.5, 2.5, 12, 1.1], ['2 READ_AS_NUMBER']]);
+    assert.equal((await take(fileOf(cells), options, first.bucket)).written, 0);
+    const { bucket } = await take(fileOf(['7']), options);
+    assert.deepEqual((await take(fileOf(cells, 's'), options, bucket)).values, [7, 1.5, 2.5, 12, 1.1]);
+  }
+  for (const cells of ['1,50 €|2,5 €|12 €', '$1.50|$2.5|$12'])
+    assert.deepEqual((await take(fileOf(cells.split('|')), WINDOW)).values, [1.5, 2.5, 12]);
   assert.deepEqual((await take(fileOf(['1,50', '2,5']), { keepsText: true })).values, ['1,50', '2,5']);
 });
 
-test('versions and section numbers stay text', async () => {
-  for (const cells of [['3.9', '3.10', '3.12'], Array.from({ length: 40 }, (_, at) => `1.${at + 1}`)])
-    assert.deepEqual((await take(fileOf(cells), WINDOW)).values, cells);
+test('cells that may be versions stay text with a warning, until the user chooses numbers', async () => {
+  for (const list of ['3.9 3.10 3.12', '1.9 1.21 1.30', '2.3 2.30 2.4', '1.50 2.5 12', '1,1 1,10 3']) {
+    const cells = list.split(' ');
+    for (const options of [WINDOW, PROGRAM]) {
+      const { values, warnings } = await take(fileOf(cells), options);
+      assert.deepEqual([values, warnings.map(({ code }) => code)], [cells, ['LEFT_AS_TEXT']]);
+    }
+    const { values } = await take(fileOf(cells), { ...WINDOW, choices: new Map([['v', { kind: 'number' }]]) });
+    assert.deepEqual(
+      values,
+      cells.map((cell) => Number(cell.replace(',', '.'))),
+    );
+  }
+});
+
+test('stored versions, lists and units are not summed', () => {
+  for (const list of ['1.9|1.21|1.30', '1,2|1,10|3', '6 Ft|8 Ft', '6.5 kn|7.5 kn', '5 kr|7 zł'])
+    assert.equal(decimalMarkOf(list.split('|')), undefined, list);
 });
 
 test('amounts are money in the currency of their symbol', async () => {
@@ -119,18 +133,27 @@ test('barcodes are text, also in a later file', async () => {
     ['4006381333931', '4006381333932', '96385074'],
     ['96385074', '55123457', '40170725'],
     ['1234567890128'],
+    ['4006381333931', '123', '5901234123457'],
   ]) {
     const { values, named, bucket } = await take(fileOf(cells), WINDOW);
-    assert.deepEqual([values, named], [cells, []]);
+    assert.deepEqual([values, named], [cells, ['2 LEFT_AS_TEXT']]);
     assert.deepEqual((await take(fileOf(['17'], 's'), PROGRAM, bucket)).values, [...cells, '17']);
     assert.deepEqual((await take(fileOf(cells), PROGRAM)).named, ['2 LEFT_AS_TEXT']);
   }
   for (const numbers of [
     [1_767_225_600_001, 1_767_225_600_002],
+    [383_285_000_000, 211_915_000_000, 574_785_000_000],
+    [500_107_862_016, 1_000_204_886_016],
+    [125_000_000_000, 98_000_000_000],
     [4_456_081_016_706, 950_000],
     [20_260_301, 20_260_302, 20_260_303],
   ])
     assert.deepEqual((await take(fileOf(numbers.map(String)), WINDOW)).values, numbers);
+  const { declared } = await take('id;Barcodes scanned;EAN\na;12;4000000000001\nb;40;17', WINDOW);
+  assert.deepEqual(
+    declared?.map(({ kind }) => kind),
+    ['text', 'number', 'text'],
+  );
 });
 
 const stockWith = (first: string, second: string, ...last: readonly string[]): string =>
@@ -158,6 +181,8 @@ test('rows that may be subtotals are asked about, in any language', async () => 
     ['Item;v\nSaw;4\nAxe;7\nRazem;11\nGlue;2\nTape;3\nRazem;5', [4, 7]],
     ['Item;v\nSaw;0\nSubtotal;0\nGlue;2\nTape;3\nSubtotal;5\nOil;1', [3, 6]],
     ['Item;v\nSubtotal;11\nSaw;4\nAxe;7\nSubtotal;2\nGlue;2', [2, 5]],
+    ['Item;v\nA;2\nB;3\nColgate Total;5\nC;1\nD;1\nListerine Total;2', [4, 7]],
+    ['Item;v\nSaw;4\nAxe;7\nSubtotal;11\nTotal;22', [4, 5]],
     ['Item;v\nTotal;11\nSaw;4\nAxe;7', [2]],
   ] as const) {
     const { named, rows: all } = await take(file, PROGRAM);
@@ -173,8 +198,23 @@ test('rows that may be subtotals are asked about, in any language', async () => 
 test('rows that add up by chance are no subtotals', async () => {
   for (const cells of ['1 2 3 4 5 9 6', '1 1 2 1 1 2 1', '5 5 5 5 5 5'])
     assert.deepEqual((await take(fileOf(cells.split(' ')), PROGRAM)).named, [], cells);
-  for (const rows of ['Level;1\nTotal station A;1\nTripod;1\nTotal station B;1', 'Shell;4\nTotal;9\nAral;2'])
+  for (const rows of [
+    'Level;1\nTotal station A;1\nTripod;1\nTotal station B;1',
+    'Shell;4\nTotal;9\nAral;2',
+    'A;1\nB;1\nColgate Total;2\nTripod;4\nOil;3',
+  ])
     assert.deepEqual((await take(`Item;v\n${rows}`, { totalRow: 'skip' })).leftOut, undefined, rows);
+});
+
+test('a row that the total counts is a record, whatever its name', async () => {
+  for (const [rest, values] of [
+    ['Tripod;4\nTotal;14', [2, 3, 5, 4]],
+    ['Subtotal;10\nTripod;4\nSubtotal;4', [2, 3, 4, 5]],
+  ] as const)
+    for (const options of [PROGRAM, { totalRow: 'skip' } as const]) {
+      const found = await take(`Item;v\nA;2\nB;3\nTotal station;5\n${rest}`, options);
+      assert.deepEqual([new Set(found.values), found.named], [new Set(values), []], rest);
+    }
 });
 
 // @tier ci
@@ -188,7 +228,10 @@ test('a column of formulas is announced, and a workbook’s barcodes are text', 
   const { warnings, values } = await take(workbookWith({ Stock: rows }), WINDOW);
   assert.deepEqual(
     warnings.map(({ column, row, code }) => [column, row, code]),
-    [['Double', 2, 'FORMULA_RESULTS']],
+    [
+      ['v', 2, 'LEFT_AS_TEXT'],
+      ['Double', 2, 'FORMULA_RESULTS'],
+    ],
   );
   assert.deepEqual(values, ['4006381333931', '5901234123457']);
 });
@@ -204,5 +247,30 @@ test('a file in another code page is read once that is named, and its error name
       const file = encode(`id;v\na;${word.repeat(5)}\n`, charset);
       assert.deepEqual((await take(file, { contentType: `${type}; charset=${charset}` })).values, [word.repeat(5)]);
       await assert.rejects(take(file, { contentType: type }), /--type "text\/csv; charset=shift_jis"/, charset);
+    }
+});
+
+test('a few words in a double-byte code page are not imported garbled', async () => {
+  for (const [charset, words] of [
+    ['shift_jis', '田中 田中A 山田 鈴木 りんご 東京都 ﾀﾅｶ'],
+    ['gbk', '中文 张三 李四 北京 螺丝 USB线缆 男'],
+    ['big5', '台北 螺絲'],
+    ['euc-kr', '서울 김민수'],
+  ] as const)
+    for (const word of words.split(' '))
+      await assert.rejects(take(encode(fileOf(['1001', word, '1002']), charset), {}), /charset=shift_jis/, word);
+});
+
+test('words in the guessed code page are readable', () => {
+  for (const [charset, words] of [
+    ['windows-1252', 'Größe Öl Téléphone étés d’été MAÇÃ „Äpfel“ ¿Qué? “I’m” €€€ °C m² ÄÖÜäöüß þýða'],
+    ['windows-1250', 'příští Łódź żółć'],
+    ['windows-1251', 'Склад ООО «Ромашка» ДатаНачала'],
+    ['windows-1256', 'مخزن،'],
+    ['shift_jis', 'ねじ、大'],
+  ] as const)
+    for (const word of words.split(' ')) {
+      const text = fileOf(['1001', word, '1002']);
+      assert.equal(isGarbled(text, encode(text, charset)), false, word);
     }
 });
