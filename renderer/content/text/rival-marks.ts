@@ -37,6 +37,7 @@ interface Stretch<T> extends Span {
 /** A record's JSON has the whitespace of its body as escapes. */
 const ESCAPED_SPACE = /\\[nrt]/g;
 const WHITESPACE = /\s/;
+const SIGNS = /[\p{P}\p{S}]+/gu;
 const DIGIT = /\p{Nd}/u;
 
 /** @param marks Sorted, with offsets into `text`. Of two rivals, the one with the first mark is drawn. */
@@ -104,9 +105,9 @@ function edited(text: string, { from, to, splices }: Stretch<TypedSplice>): stri
   return applySplices(text.slice(from, to), shifted);
 }
 
-/** Numbers get a prefix, because the number in `5b` does not make `5` a word. */
+/** A run of signs counts as a word. Numbers get a prefix, because the number in `5b` does not make `5` a word. */
 function tokensOf(source: string): readonly string[] {
   const text = source.replaceAll(ESCAPED_SPACE, '\n');
   const words = (text.match(WORD) ?? []).flatMap((word) => splitUnspacedCharacters(word));
-  return [...words, ...(text.match(NUMBER) ?? []).map((number) => `#${number}`)];
+  return [...words, ...(text.match(SIGNS) ?? []), ...(text.match(NUMBER) ?? []).map((number) => `#${number}`)];
 }

@@ -6,8 +6,8 @@ import { test } from 'node:test';
 import type { Page } from 'playwright-core';
 import { answered, writeToAll } from '../../cluster/harness/team-steps.ts';
 import { TIMEOUT } from '../../patience.ts';
-import { siblingsOf } from '../harness/apart.ts';
 import { assertAccessible, close, goTo, type OpenWindow } from '../harness/browser.ts';
+import { LinkGate } from '../harness/link-gate.ts';
 import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
@@ -333,35 +333,29 @@ test('every letter stays when two people extend a new note', TIMEOUT, async () =
 
 // @tier ci
 test('a rival correction is not drawn into a number', TIMEOUT, async () => {
-  await write('heat', 'Heat to 55\n');
+  await write('heat', 'Heat to 55\n\nStir\n\nCool\n');
   const windows = await openBoth('heat');
-  const pages = windows.map(({ page }) => page);
-  for (const page of pages) await typeAfter(page, 'Heat to 55', '');
-  for (const page of pages) {
-    await page.locator('.cm-their-cursor').waitFor({ state: 'attached' });
-    await page.getByTestId('editor-text').evaluate((text) => {
-      new MutationObserver(() => {
-        const shown = text.cloneNode(true) as HTMLElement;
-        for (const erased of shown.querySelectorAll('.cm-theirs-gone')) erased.remove();
-        if (/\d{3}/.test(shown.textContent)) document.body.dataset['invented'] = shown.textContent;
-      }).observe(text, { childList: true, characterData: true, subtree: true });
-    });
+  const [anna, ben] = windows.map(({ page }) => page) as [Page, Page];
+  const typists = [
+    { page: anna, digit: '8', line: 'Stir', word: 'well', theirs: 'slowly' },
+    { page: ben, digit: '2', line: 'Cool', word: 'slowly', theirs: 'well' },
+  ];
+  const gates = await Promise.all(typists.map(({ page }) => LinkGate.before(page)));
+  for (const gate of gates) for (const call of ['put', 'patch'] as const) gate.hold(call);
+  for (const { page } of typists) await page.reload();
+  for (const { page } of typists) await typeAfter(page, 'Heat to 55', '');
+  for (const { page, digit, line, word } of typists) {
     await page.keyboard.press('Shift+ArrowLeft');
+    await page.keyboard.insertText(digit);
+    await typeAfter(page, line, ` ${word}`);
   }
-  // Both keys are pressed in one turn of each page, unless a save has replaced the selected digit by then.
-  await Promise.all(
-    pages.map((page, at) =>
-      page.evaluate(
-        (digit) => getSelection()?.toString() === '5' && document.execCommand('insertText', false, digit),
-        at === 0 ? '8' : '2',
-      ),
-    ),
-  );
-  await soon(async () => {
-    const stored = (await siblingsOf(stage.member(), 'desk', 'heat')).map(String);
-    for (const text of stored) assert.match(text, /^Heat to 5[82]\n$/);
-  });
-  for (const page of pages) assert.equal(await page.locator('body').getAttribute('data-invented'), null);
+  for (const { page, digit, theirs } of typists) {
+    // The word was typed after the digit, so both have arrived.
+    await page.locator('.cm-theirs', { hasText: theirs }).waitFor();
+    const shown = await page.getByTestId('editor-text').locator('.cm-line').first().textContent();
+    assert.equal(shown?.replaceAll(/\D/g, ''), `5${digit}`);
+  }
+  for (const gate of gates) gate.release();
   for (const opened of windows) await close(opened);
 });
 

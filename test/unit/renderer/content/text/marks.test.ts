@@ -67,19 +67,19 @@ const window = (
   cursor: number | null = null,
 ): TypingWindow => ({ key: 'k', member: name, window: name, unsaved: unsavedOf(text, saved, name, cursor) });
 
-/** Signs form no words, so no window is a rival. */
-const signs = fc.string({ unit: fc.constantFrom('!', '?', '\n', '😀'), maxLength: 14 });
+/** Private-use characters are neither words nor signs, so no window is a rival. */
+const neutral = fc.string({ unit: fc.constantFrom('\ue000', '\ue001', '\n', '\u{f0000}'), maxLength: 14 });
 const edit = fc.record({
   at: fc.nat(14),
   length: fc.nat(4),
-  insert: fc.string({ unit: fc.constantFrom('#', '%', '\n'), maxLength: 3 }),
+  insert: fc.string({ unit: fc.constantFrom('\ue002', '\ue003', '\n'), maxLength: 3 }),
 });
 const edited = (text: string, edits: readonly { at: number; length: number; insert: string }[]): string =>
   edits.reduce((now, { at, length, insert }) => now.slice(0, at) + insert + now.slice(at + length), text);
 
 test('all windows see the same text, whatever each has typed', () => {
   fc.assert(
-    fc.property(signs, fc.array(fc.array(edit, { maxLength: 3 }), { minLength: 2, maxLength: 4 }), (text, all) => {
+    fc.property(neutral, fc.array(fc.array(edit, { maxLength: 3 }), { minLength: 2, maxLength: 4 }), (text, all) => {
       const saved = savedAs(text);
       const texts = all.map((edits) => edited(text, edits));
       const names = texts.map((_, index) => `w${index}`);
@@ -111,6 +111,30 @@ test('a rival’s correction is drawn only as a cursor, before and after the own
       assert.equal(seen(mine, marks), `${mine} well`);
       assert.equal(marks.filter(({ cursor }) => cursor !== null).length, 1);
     }
+});
+
+test('a rival’s sign is not drawn beside the own', () => {
+  for (const [text, mine, theirs] of [
+    ['Costs 5€ each', 'Costs 5$ each', 'Costs 5£ each'],
+    ['a + b', 'a - b', 'a * b'],
+  ] as const)
+    for (const known of [savedAs(text), withSaved(savedAs(text), mine, 'anna')])
+      assert.equal(seen(mine, marksIn(mine, known, [window('ben', theirs, savedAs(text))], typist('anna'))), mine);
+});
+
+test('edits of different words are all drawn', () => {
+  const word = fc.string({ unit: fc.constantFrom('a', 'b', '5', '.', '€'), minLength: 1, maxLength: 3 });
+  const words = fc.array(fc.record({ was: word, now: word, by: fc.nat(3) }), { maxLength: 6 });
+  fc.assert(
+    fc.property(words, (all) => {
+      const textOf = (...people: number[]): string =>
+        all.map(({ was, now, by }, at) => `Item${'XYZUVW'.charAt(at)} ${people.includes(by) ? now : was}`).join(' ');
+      const saved = savedAs(textOf());
+      const windows = [1, 2].map((by) => window(`w${by}`, textOf(by), saved));
+      assert.equal(seen(textOf(0), marksIn(textOf(0), saved, windows, typist('me'))), textOf(0, 1, 2));
+    }),
+    { ...SEED, numRuns: 1_000 },
+  );
 });
 
 test('every word and number on a screen was written by somebody', () => {
