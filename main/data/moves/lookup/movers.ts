@@ -10,8 +10,13 @@ import { type Move, NO_JOB } from '../record/move-log.ts';
  */
 export async function moverOf(engine: Engine, { by, folder, fork }: Move): Promise<string | undefined> {
   if (fork !== undefined || folder === NO_JOB) return undefined;
-  if (folder === undefined || !isSetUp(engine, FOLDER_MOVES_BUCKET)) return by;
+  if (folder === undefined) return by;
+  if (!isSetUp(engine, FOLDER_MOVES_BUCKET)) return undefined;
   const prefix = `${engine.teamId}/${folder}/`;
-  const page = await engine.execute({ kind: 'list', bucket: FOLDER_MOVES_BUCKET, prefix, limit: 1, isHere: true });
-  return page.kind === 'listed' ? (page.entries[0]?.writtenBy ?? by) : undefined;
+  const find = async (isHere: boolean): Promise<string | undefined> => {
+    const page = await engine.execute({ kind: 'list', bucket: FOLDER_MOVES_BUCKET, prefix, limit: 1, isHere });
+    return page.kind === 'listed' ? page.entries[0]?.writtenBy : undefined;
+  };
+  // Repair may bring the record's move before the folder's.
+  return (await find(true)) ?? find(false);
 }
