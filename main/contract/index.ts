@@ -169,6 +169,8 @@ export type ApiEvent =
   | { readonly type: 'schema'; readonly bucket: string }
   /** The folder's title changed. */
   | { readonly type: 'title'; readonly bucket: string }
+  /** The whole bucket was deleted. Also sent on a member that stores none of its keys. */
+  | { readonly type: 'folderDeleted'; readonly bucket: string }
   /** The results of `due` or `takeReminders` may have changed. Sent at most once a second. */
   | { readonly type: 'due' }
   /** The result of `comments` may have changed, for any record. Sent at most four times a second. */

@@ -156,7 +156,6 @@ export class App {
   /** The reported buckets that a listing has already looked for. A report can outlast its bucket. */
   readonly #sought = new Set<string>();
   /** The folders that have lost keys since they were last checked for content. */
-  readonly #shrunk = new Set<string>();
   /** When a partial bucket listing first came back empty. */
   #emptySinceMs: number | undefined;
   /** Coalesced, because an import can write thousands of records before their folder is listed. */
@@ -336,19 +335,15 @@ export class App {
   }
 
   async #hideEmpty(folders: readonly string[]): Promise<void> {
-    if ((await this.#folders.check(folders)) && this.#withNotes !== null)
-      this.#withNotes = this.#folders.of(this.allBuckets);
+    if (await this.#folders.check(folders)) this.#relistFolders();
   }
 
-  /** A deletion may have removed the folder's last key. The deletions of a burst share one listing. */
+  #relistFolders(): void {
+    if (this.#withNotes !== null) this.#withNotes = this.#folders.of(this.allBuckets);
+  }
+
   #recheckFolder(bucket: string): void {
-    this.#folders.forget(bucket);
-    if (this.#shrunk.has(bucket)) return;
-    this.#shrunk.add(bucket);
-    pausableTimeout(() => {
-      this.#shrunk.delete(bucket);
-      void this.#hideEmpty([bucket]);
-    }, AFTER_WRITE_MS);
+    this.#folders.recheck(bucket, AFTER_WRITE_MS, () => this.#relistFolders());
   }
 
   /**
@@ -417,6 +412,7 @@ export class App {
         if (this.buckets?.includes(event.bucket) === false) void this.#findNewFolder();
         return;
       case 'delete':
+      case 'folderDeleted':
         this.#scheduleStatusRefresh();
         this.#recheckFolder(event.bucket);
         return;

@@ -4,6 +4,8 @@
  */
 import type { Api } from '../../main/contract/index.ts';
 import { eachLimit } from '../../main/shared/each-limit.ts';
+import { oneAtATime } from '../ui/one-at-a-time.ts';
+import { pausableTimeout } from '../ui/pause.ts';
 
 const CONCURRENCY = 4;
 
@@ -14,6 +16,7 @@ export class FoldersWithNotes {
   readonly #hasContent = new Map<string, boolean>();
   /** Identifies a folder's checks since its last change. The listing of an earlier check may be outdated. */
   readonly #checks = new Map<string, object>();
+  readonly #rechecks = new Map<string, { readonly run: () => Promise<void>; readonly cancel: () => void }>();
 
   constructor(api: Pick<Api, 'keys'>, wasRemoved: (folder: string) => Promise<boolean>) {
     this.#wasRemoved = wasRemoved;
@@ -33,6 +36,19 @@ export class FoldersWithNotes {
   forget(folder: string): void {
     this.#hasContent.delete(folder);
     this.#checks.delete(folder);
+  }
+
+  /** Forgets the folder, and checks it once its deletions have paused for `delayMs`, with one listing at a time. */
+  recheck(folder: string, delayMs: number, onEmpty: () => void): void {
+    this.forget(folder);
+    const earlier = this.#rechecks.get(folder);
+    earlier?.cancel();
+    const run =
+      earlier?.run ??
+      oneAtATime(async () => {
+        if (await this.check([folder])) onEmpty();
+      });
+    this.#rechecks.set(folder, { run, cancel: pausableTimeout(() => void run(), delayMs) });
   }
 
   /** Checks the unchecked folders. Returns true if any of them is empty. */

@@ -23,7 +23,7 @@ async function learns(team: VirtualTeam, outsider: Device, bucket: string): Prom
   assert.ok(!(await outsider.store.buckets()).includes(bucket));
 }
 
-test('a member without a key of a new bucket reports it, among four', TIMEOUT, async (t) => {
+test('a member without a key of a new bucket reports it, and its deletion, among four', TIMEOUT, async (t) => {
   const { team, ada, dan } = await formTeam(t, ['ada', 'ben', 'cy', 'dan']);
   await putElsewhere(ada, dan, 'plain');
   await learns(team, dan, 'plain');
@@ -33,6 +33,24 @@ test('a member without a key of a new bucket reports it, among four', TIMEOUT, a
   assert.deepEqual((await dan.call('madeFolders', {})).reported, ['plain']);
   await putElsewhere(ada, dan, 'configured');
   await learns(team, dan, 'configured');
+
+  for (const count of [1, 2]) {
+    const { id } = await ada.call('startDeletion', { items: [{ bucket: 'plain', key: '', folder: true }] });
+    await ada.call('awaitJob', { id });
+    await team.until(() => {
+      const deleted = dan.events.flatMap((event) => (event.type === 'folderDeleted' ? event.bucket : []));
+      assert.deepEqual([...new Set(deleted)], ['plain'], `deletion ${count}`);
+    });
+    await team.pass(5_000);
+    dan.events.length = 0;
+    await ada.call('put', {
+      bucket: 'plain',
+      key: `again${count}`,
+      value: 'v',
+      encoding: 'utf8',
+      contentType: 'text/plain',
+    });
+  }
 });
 
 test('a bucket with one copy is reported in a team of two, also after a separation', TIMEOUT, async (t) => {

@@ -9,6 +9,8 @@ import { OwnStore } from '../../base/engine/own-store.ts';
 import { FOLDER_MOVES_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { parseJsonOrNull } from '../../base/formats/parse.ts';
 import { hashOfKey } from '../../base/formats/versions.ts';
+import type { Scope } from '../../base/runtime/scope.ts';
+import { WorkQueue } from '../../base/runtime/work-queue.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { removalVersionOf } from '../folders/made-folders.ts';
 import type { EntriesInit } from './entries.ts';
@@ -17,6 +19,8 @@ import type { Marks } from './marks.ts';
 const FORMAT = 1;
 const RECORD = v.object({
   version: v.literal(FORMAT),
+  /** The key has only a hash of the name. Absent in a record of 0.10. */
+  bucket: v.optional(v.string()),
   at: v.optional(v.number()),
   /** The bucket was moved by this job, and then deleted at its new place. */
   moved: v.optional(v.object({ job: v.string(), at: v.number() })),
@@ -34,9 +38,11 @@ export interface FolderDeletion {
 
 export class FolderDeletions {
   readonly #init: EntriesInit;
+  readonly #prefix: string;
 
   constructor(init: EntriesInit) {
     this.#init = init;
+    this.#prefix = `deleted/${init.team.id}/`;
   }
 
   /**
@@ -61,7 +67,7 @@ export class FolderDeletions {
       const { siblings, context } = await keys.read(name);
       const earlier = parseRecord(siblings[0]?.value);
       const at = Math.max(Math.floor(engine.clock.wallMs()), (timeOf(earlier, {}) ?? 0) + 1);
-      const value = Buffer.from(JSON.stringify({ ...earlier, version: FORMAT, ...change(at) }));
+      const value = Buffer.from(JSON.stringify({ ...earlier, version: FORMAT, bucket, ...change(at) }));
       await keys.write({ ...name, context, value, contentType: 'application/json' });
     });
   }
@@ -71,10 +77,33 @@ export class FolderDeletions {
    * @param marks The moves that had left the bucket before the caller began to use it. Their deletions do not count.
    */
   async latest(bucket: string, marks: Marks = {}): Promise<FolderDeletion> {
+    const record = await this.#read(this.#nameOf(bucket).key);
+    return { at: timeOf(record, marks), removal: removalVersionOf(this.#init.engine, bucket) };
+  }
+
+  /** Emits `folderDeleted` when a record arrives. A member that stores no key of the bucket has no other event. */
+  announce(scope: Scope): void {
+    const arrived = new WorkQueue<string>(scope, {
+      idOf: (key) => key,
+      failure: 'The deletion of a folder could not be read.',
+      run: async (key) => {
+        const { bucket } = (await this.#read(key)) ?? {};
+        if (bucket !== undefined) scope.emit({ type: 'folderDeleted', bucket });
+        return 'done';
+      },
+    });
+    scope.onStop(
+      this.#init.engine.onKeyChange(FOLDER_MOVES_BUCKET, (key) => {
+        if (key.startsWith(this.#prefix)) arrived.add(key);
+      }),
+    );
+  }
+
+  async #read(key: string): Promise<DeletionRecord | undefined> {
     const { store, engine, team } = this.#init;
     const own = new OwnStore({ store, engine, partitions: team.partitions });
-    const [stored] = (await own.readCurrentValues(this.#nameOf(bucket))) ?? [];
-    return { at: timeOf(parseRecord(stored?.value), marks), removal: removalVersionOf(engine, bucket) };
+    const [stored] = (await own.readCurrentValues({ bucket: FOLDER_MOVES_BUCKET, key })) ?? [];
+    return parseRecord(stored?.value);
   }
 
   /** Calls the handler when a record of the bucket arrives. */
@@ -86,7 +115,7 @@ export class FolderDeletions {
   }
 
   #nameOf(bucket: string): KeyName {
-    return { bucket: FOLDER_MOVES_BUCKET, key: `deleted/${this.#init.team.id}/${hashOfKey({ bucket, key: '' })}` };
+    return { bucket: FOLDER_MOVES_BUCKET, key: this.#prefix + hashOfKey({ bucket, key: '' }) };
   }
 }
 

@@ -146,6 +146,7 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
   for (const source of [COLUMNS_BUCKET, EXPIRY_BUCKET])
     scope.onStop(engine.onKeyChange(source, (bucket) => scope.emit({ type: 'schema', bucket })));
   scope.onStop(engine.onKeyChange(TITLES_BUCKET, (bucket) => scope.emit({ type: 'title', bucket })));
+  parts.folderMoves.deletions.announce(scope);
   scope.onStop(parts.switches.onChange((bucket) => scope.emit({ type: 'schema', bucket })));
   const feed = new Feed(scope, { engine: marking, ownership: team.membership.ownership, log: store.changes });
   const localSchema = (bucket: string) => readLocalSchema(marking, store, bucket);

@@ -22,6 +22,7 @@ const PHONE_EVENTS: ReadonlySet<ApiEvent['type']> = new Set([
   'inbox',
   'schema',
   'title',
+  'folderDeleted',
   'members',
   'people',
   'team',

@@ -1,6 +1,7 @@
 /** Empty folders are hidden from the sidebar. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { setImmediate } from 'node:timers/promises';
 import type { KeyPage, Params } from '../../../../main/contract/index.ts';
 import { FoldersWithNotes } from '../../../../renderer/context/folders-with-notes.ts';
 
@@ -57,4 +58,27 @@ test('a deleted folder is not listed although devices are offline', async () => 
   );
   await folders.check(['deleted', 'other']);
   assert.deepEqual(folders.of(['deleted', 'other']), ['other']);
+});
+
+test('a burst of deletions causes one listing at its end, and listings do not overlap', async (t) => {
+  t.mock.timers.enable({ apis: ['setTimeout'] });
+  const listings: PromiseWithResolvers<KeyPage>[] = [];
+  const keys = (): Promise<KeyPage> => (listings[listings.length] = Promise.withResolvers<KeyPage>()).promise;
+  const folders = new FoldersWithNotes({ keys }, async () => false);
+  const emptied = Promise.withResolvers<void>();
+  const deleteAndWait = async (ms: number): Promise<void> => {
+    folders.recheck('shed', 800, emptied.resolve);
+    t.mock.timers.tick(ms);
+    await setImmediate();
+  };
+  for (const ms of [500, 500, 500]) await deleteAndWait(ms);
+  assert.equal(listings.length, 0);
+  for (const ms of [800, 800, 800]) await deleteAndWait(ms);
+  assert.equal(listings.length, 1);
+  for (const at of [0, 1]) {
+    listings[at]?.resolve({ keys: [] });
+    await setImmediate();
+  }
+  await emptied.promise;
+  assert.deepEqual([listings.length, folders.of(['shed'])], [2, []]);
 });
