@@ -55,6 +55,22 @@ test('a comment reaches the team, and its deletion can be undone', async (t) => 
   assert.deepEqual((await ben.call('comments', PLAN)).comments, [edited]);
 });
 
+test('the member adds the context of a quote that occurs once', async (t) => {
+  const { ada } = await teamWithPlan(t);
+  await write(ada, GOAL, '# Goal\n\n- Pay on **Friday** or Monday\n- Rest on Monday');
+  const row = { bucket: GOAL.bucket, key: 'Saw' };
+  const value = JSON.stringify({ stock: 3, ringleaf_body: 'Blunt\n\nSharpen by *Friday*' });
+  await ada.call('put', { ...row, value, encoding: 'utf8', contentType: 'application/json' });
+  const contextOf = async (name: KeyName, quote: string) => {
+    const { quotePrefix, quoteSuffix, quoteOverlap } = await ada.call('addComment', { ...name, text: 'Why?', quote });
+    return [quotePrefix, quoteSuffix, quoteOverlap];
+  };
+  assert.deepEqual(await contextOf(GOAL, 'Friday'), ['\nPay on ', ' or Monday\n', 0]);
+  assert.deepEqual(await contextOf(row, 'Friday'), ['\nSharpen by ', '\n', 0]);
+  for (const quote of ['Monday', 'Sunday'])
+    assert.deepEqual(await contextOf(GOAL, quote), [undefined, undefined, undefined]);
+});
+
 test('refusals name the limit, and a reader only reads', async (t) => {
   const { team, ada } = await teamWithPlan(t);
   const text = 'ä'.repeat(COMMENT_CHARS_MAX);

@@ -36,13 +36,18 @@ export interface CommentName {
 
 /**
  * The visible text around a quote, as in W3C's text quote selector. It tells the passage from others with the same
- * words. Give a side only if no other occurrence has it.
+ * words. The member fills it in for a new comment whose quote occurs once.
  */
 export interface QuoteContext {
   /** The text just before `quote`. */
   readonly quotePrefix?: string;
   /** The text just after `quote`. */
   readonly quoteSuffix?: string;
+  /**
+   * How many characters of the quote and its context another occurrence had too, without whitespace. 0 if there was
+   * none. Without this field, only a passage with both whole sides is found.
+   */
+  readonly quoteOverlap?: number;
 }
 
 export interface CommentContent extends QuoteContext {

@@ -50,6 +50,7 @@ const quote = {
   quote: optional(limited(QUOTE_CHARS_MAX, 'quoteTooLong')),
   quotePrefix: quoteSide,
   quoteSuffix: quoteSide,
+  quoteOverlap: optional(v.pipe(v.number(), v.safeInteger(), v.minValue(0))),
 };
 const by = displayNameSchema();
 const mentions = optional(
@@ -97,6 +98,8 @@ export const COMMENT_CALLS = defineCalls<CommentsHost>()({
     handle(host, params, phone) {
       if (params.quote === undefined && (params.quotePrefix ?? params.quoteSuffix) !== undefined)
         throw new ApiError('BAD_REQUEST', 'quote: is required with quotePrefix or quoteSuffix');
+      if (params.quoteOverlap !== undefined && (params.quotePrefix ?? params.quoteSuffix) === undefined)
+        throw new ApiError('BAD_REQUEST', 'quoteOverlap: requires quotePrefix or quoteSuffix');
       return addComment(engineOf(host), params, authorOf(host, phone));
     },
   },

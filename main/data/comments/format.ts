@@ -1,7 +1,8 @@
 /**
  * The stored form of comments, in the bucket `.ringleaf-comments`. main/data/comments/README.md explains the design.
  *
- *     RECORD-ID/COMMENT-ID    {version: 1, text, by, at, mentions, quote?, quotePrefix?, quoteSuffix?, edited?, otherTexts?}
+ *     RECORD-ID/COMMENT-ID    {version: 1, text, by, at, mentions, edited?, otherTexts?,
+ *                              quote?, quotePrefix?, quoteSuffix?, quoteOverlap?}
  */
 import * as v from 'valibot';
 import type { CommentContent, CommentName } from '../../contract/collaboration/comments.ts';
@@ -25,6 +26,7 @@ const content = v.object({
   quote: v.exactOptional(v.string()),
   quotePrefix: v.exactOptional(v.string()),
   quoteSuffix: v.exactOptional(v.string()),
+  quoteOverlap: v.exactOptional(v.number()),
   edited: v.exactOptional(v.object({ by: v.string(), at: commentTime })),
   otherTexts: v.exactOptional(v.array(v.string())),
 });
@@ -61,10 +63,12 @@ function joinComments(versions: readonly CommentContent[]): CommentContent | und
   const [latest] = sorted;
   const mentions = [...new Set(sorted.flatMap((one) => one.mentions))];
   // An edit by 0.10 drops the context of the quote, so another version may be the only one that has it.
-  const { quotePrefix, quoteSuffix } = sorted.find((one) => (one.quotePrefix ?? one.quoteSuffix) !== undefined) ?? {};
+  const { quotePrefix, quoteSuffix, quoteOverlap } =
+    sorted.find((one) => (one.quotePrefix ?? one.quoteSuffix) !== undefined) ?? {};
   const context = {
     ...(quotePrefix !== undefined && { quotePrefix }),
     ...(quoteSuffix !== undefined && { quoteSuffix }),
+    ...(quoteOverlap !== undefined && { quoteOverlap }),
   };
   return latest && withOtherTexts({ ...latest, ...context, mentions }, sorted.flatMap(commentTextsOf));
 }

@@ -6,16 +6,19 @@ import type {
   CommentName,
   CommentResolution,
   NewComment,
+  QuoteContext,
   RecordComment,
   ThreadComment,
   ThreadStatus,
 } from '../../contract/index.ts';
-import { toIso } from '../../base/engine/outcomes.ts';
+import { toIso, unlessRefused } from '../../base/engine/outcomes.ts';
 import { setUp } from '../../base/engine/internal-buckets.ts';
 import { openKeys } from '../../base/engine/keys.ts';
 import type { KeyEngine } from '../../base/engine/steps.ts';
+import { readText } from '../../base/formats/charset.ts';
 import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { t } from '../../shared/messages/errors.ts';
+import { StoredText } from '../../shared/quotes/stored-text.ts';
 import { Ids } from '../ids/ids.ts';
 import { commentKey, encodeComment, commentTextsOf, withOtherTexts } from './format.ts';
 import { encodeLink, encodeState, linkId, stateId } from './thread-format.ts';
@@ -45,7 +48,7 @@ export function addComment(engine: KeyEngine, params: NewComment, by: string): P
     const [id = ''] = commentIds;
     const record = records[0] ?? (await ids.findOrIssueId(name)) ?? notFound('noRecordToComment');
     const at = timeAfter(engine, threads.comments.at(-1)?.at);
-    const comment = { record, id, ...written, by, at, mentions };
+    const comment = { record, id, ...written, ...(await storedContextOf(engine, params)), by, at, mentions };
     await ids.pin(record, name);
     const link = replyTo === undefined ? undefined : threads.firstOf(replyTo);
     // A link without its comment shows nothing, so it is written first.
@@ -53,6 +56,17 @@ export function addComment(engine: KeyEngine, params: NewComment, by: string): P
     await store(engine, [{ name: comment }], encodeComment(comment));
     return { ...comment, ...(link !== undefined && { replyTo: link }) };
   });
+}
+
+/** The context of a quote that comes without one. A record in conflict gives none, nor does one that is unreachable. */
+async function storedContextOf(engine: KeyEngine, params: NewComment): Promise<QuoteContext | undefined> {
+  const { bucket, key, quote, quotePrefix, quoteSuffix } = params;
+  if (quote === undefined || (quotePrefix ?? quoteSuffix) !== undefined) return undefined;
+  const read = await unlessRefused(openKeys(engine, { reads: 'prompt' }).read({ bucket, key }));
+  const [only, other] = read?.siblings ?? [];
+  if (only?.value === undefined || other !== undefined) return undefined;
+  const text = readText(only.value, only.contentType)?.value;
+  return text === undefined ? undefined : new StoredText(text, only.contentType).search(quote).context;
 }
 
 export function editComment(engine: KeyEngine, edit: CommentEdit, by: string): Promise<RecordComment> {

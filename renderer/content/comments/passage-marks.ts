@@ -4,11 +4,11 @@ import { StateEffect, StateField, type EditorState, type Extension } from '@code
 import { Decoration, EditorView, keymap, ViewPlugin, type ViewUpdate } from '@codemirror/view';
 import { untrack } from 'svelte';
 import type { QuoteContext } from '../../../main/contract/index.ts';
+import { ReadableText } from '../../../main/shared/quotes/passages.ts';
 import { PARSING_MS_MAX } from '../notes/editor-syntax.ts';
 import { CELL_SCOPE } from '../notes/table-cell.ts';
 import { focusSelection, tablesOf } from '../notes/table-focus.ts';
 import type { PassageEditor, PassageLink } from './passage-link.svelte.ts';
-import { ReadableText } from './passages.ts';
 import {
   locateQuotes,
   passageAt,

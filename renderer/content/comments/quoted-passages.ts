@@ -1,14 +1,12 @@
 /** The editor state of quoted passages. An edit only maps their ranges; `locateQuotes` searches the text. */
 import { StateEffect, StateField, type ChangeDesc, type EditorState } from '@codemirror/state';
 import type { QuoteContext } from '../../../main/contract/index.ts';
-import type { Passage, ReadableText } from './passages.ts';
+import type { Passage, ReadableText } from '../../../main/shared/quotes/passages.ts';
 
 export interface Quote extends QuoteContext {
   /** The id of the thread. */
   readonly id: string;
   readonly text: string;
-  /** The note has not changed since it was quoted, so a quote that occurs once needs no context. */
-  readonly isCurrent?: boolean;
 }
 
 export interface QuotedPassage extends Quote, Passage {}
@@ -45,7 +43,7 @@ export function locateQuotes(state: EditorState, readable: ReadableText, quotes:
     const found = readable.find(quote.text, quote);
     const own = followed.get(identityOf(quote));
     const isCertain =
-      found.length === 1 && (quote.isCurrent === true || (quote.quotePrefix ?? quote.quoteSuffix) !== undefined);
+      found.length === 1 && (quote.quotePrefix ?? quote.quoteSuffix ?? quote.quoteOverlap) !== undefined;
     const passage = own
       ? (found.find(({ from, to }) => from <= own.from && own.to <= to) ?? own)
       : isCertain && found[0];

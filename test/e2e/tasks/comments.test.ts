@@ -208,13 +208,17 @@ test('a comment marks its own Friday, and no other once that has changed', TIMEO
   await anna.keyboard.insertText('noon');
   await soon(async () => assert.match((await stage.member(1).ask('GET', pathOf('Notes', 'Dates'))).text, /noon$/));
   // All quotes are searched together, so this one's mark shows that the search has run.
-  await send('POST', `${pathOf('Notes', 'Dates')}/comments`, {
-    text: 'Yes',
-    quote: 'noon',
-    quotePrefix: 'Deliver on ',
-  });
+  await send('POST', `${pathOf('Notes', 'Dates')}/comments`, { text: 'Yes', quote: 'noon' });
   await ben.reload();
   await marksIn(ben, 'Deliver on noon');
+
+  // A quote that precedes its text is stored without a context, like one of 0.10.
+  await send('POST', `${pathOf('Notes', 'Dates')}/comments`, { text: 'Who?', quote: 'Cleo' });
+  await anna.getByTestId('editor-text').press('Control+Home');
+  await anna.keyboard.insertText('Cleo: ');
+  await soon(async () => assert.match((await stage.member(1).ask('GET', pathOf('Notes', 'Dates'))).text, /^Cleo/));
+  await ben.reload();
+  await marksIn(ben, 'Cleo: Pay on Friday', 'Deliver on noon');
   for (const opened of windows) await close(opened);
 });
 

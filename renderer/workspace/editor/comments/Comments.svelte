@@ -11,12 +11,11 @@
   import { t } from '../messages.ts';
 
   let { entry, isDocked = false }: { entry: Entry; isDocked?: boolean } = $props();
-  const changedAt = $derived(entry.dirty ? undefined : entry.current?.writtenAt);
 </script>
 
 {#if !entry.isNew}
   {#await threadView() then { default: ThreadView }}
-    <ThreadView {entry} {isDocked} leadsToMerge={entry.inConflict} {changedAt} />
+    <ThreadView {entry} {isDocked} leadsToMerge={entry.inConflict} />
   {:catch}
     <ErrorText small error={t('commentsNotLoaded')} />
   {/await}

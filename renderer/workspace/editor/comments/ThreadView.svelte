@@ -25,12 +25,10 @@
     isDocked: boolean;
     /** A link to a comment opens the merge view, which shows the thread beside the versions. */
     leadsToMerge?: boolean;
-    /** The time of the text's last change. Absent if it has unsaved edits. */
-    changedAt?: string | undefined;
     /** Takes the focus if the page hides a thread that has become empty. */
     onHidden?: (() => void) | undefined;
   }
-  let { entry, isDocked, leadsToMerge = false, changedAt, onHidden }: Props = $props();
+  let { entry, isDocked, leadsToMerge = false, onHidden }: Props = $props();
 
   /** Stands for the unsent comment among the ids of the threads. */
   const FRESH_ID = 'fresh';
@@ -66,7 +64,7 @@
 
   $effect(() => {
     const quotes = thread.discussions.flatMap(({ id, first, resolved }) =>
-      first === undefined || resolved !== undefined ? [] : quoteOf(id, first, changedAt),
+      first === undefined || resolved !== undefined ? [] : quoteOf(first, thread.pastContexts.get(id)),
     );
     const unsent = { id: FRESH_ID, text: fresh?.quote ?? '', ...fresh?.context };
     link.quotes = [...quotes, unsent].filter(({ text }) => text !== '');

@@ -1,5 +1,5 @@
 /** Groups a record's comments into threads. */
-import type { Resolver, ThreadComment } from '../../../../main/contract/index.ts';
+import type { QuoteContext, Resolver, ThreadComment } from '../../../../main/contract/index.ts';
 import { groupBy } from '../../../../main/shared/group-by.ts';
 import type { Quote } from '../../../content/comments/quoted-passages.ts';
 
@@ -51,10 +51,10 @@ export function discussionsOf(
     });
 }
 
-/** @param changedAt The time of the note's last change, if it is known. */
-export function quoteOf(id: string, first: ThreadComment, changedAt: string | undefined): Quote {
-  const { quote: text = '', quotePrefix, quoteSuffix, at } = first;
-  if ((quotePrefix ?? quoteSuffix) === undefined)
-    return { id, text, isCurrent: changedAt !== undefined && changedAt <= at };
-  return { id, text, quotePrefix: quotePrefix ?? '', quoteSuffix: quoteSuffix ?? '' };
+/** @param past The context of a comment that has none of its own. */
+export function quoteOf(first: ThreadComment, past: QuoteContext | undefined): Quote {
+  const { id, quote: text = '', quotePrefix, quoteSuffix, quoteOverlap } = first;
+  if ((quotePrefix ?? quoteSuffix) === undefined) return { id, text, ...past };
+  const sides = { quotePrefix: quotePrefix ?? '', quoteSuffix: quoteSuffix ?? '' };
+  return { id, text, ...sides, ...(quoteOverlap !== undefined && { quoteOverlap }) };
 }

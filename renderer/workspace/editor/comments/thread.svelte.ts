@@ -1,5 +1,12 @@
 /** The comments of the open key, and the changes to them. Each change joins the window's undo stack. */
-import type { CommentThread, KeyName, NewComment, RecordComment } from '../../../../main/contract/index.ts';
+import type {
+  CommentThread,
+  KeyName,
+  NewComment,
+  QuoteContext,
+  RecordComment,
+  ThreadComment,
+} from '../../../../main/contract/index.ts';
 import { keyId } from '../../../../main/shared/same-key.ts';
 import { newWriteId } from '../../../../main/shared/write-id.ts';
 import { action } from '../../../client/action.svelte.ts';
@@ -9,6 +16,7 @@ import { unreadIds } from '../../../content/comments/unread.ts';
 import type { App } from '../../../context/app.svelte.ts';
 import { notify } from '../../../ui/feedback/notices.ts';
 import { discussionsOf, type Discussion } from './discussions.ts';
+import { lacksContext, pastContexts } from './past-contexts.ts';
 import { CommentDrafts, type FreshDraft } from './comment-drafts.svelte.ts';
 import { windowStorage } from '../../../client/window-storage.ts';
 
@@ -20,6 +28,8 @@ export class Thread {
   /** The ids of the user's unread comments. */
   readonly unread: LiveQuery<ReadonlySet<string>>;
   readonly drafts: CommentDrafts;
+  /** The contexts of the quotes that were stored without one, by the comments' ids. */
+  pastContexts = $state.raw<ReadonlyMap<string, QuoteContext>>(new Map());
 
   readonly comments = $derived.by(() => this.query.value?.comments ?? []);
   readonly discussions = $derived.by((): readonly Discussion[] => {
@@ -44,6 +54,7 @@ export class Thread {
       when: ({ type }) => type === 'comments' || (type === 'members' && this.query.error !== null),
       onValue: ({ comments, origins }) => {
         void this.drafts.open(origins);
+        void this.#readPastContexts(comments);
         if (hasComments || comments.length === 0) return;
         hasComments = true;
         void this.unread.refresh();
@@ -54,6 +65,16 @@ export class Thread {
       this.#name = { bucket: open.bucket, key: open.key };
       void this.query.refresh();
     });
+  }
+
+  /** After a failure, the next answer with comments tries again. */
+  async #readPastContexts(comments: readonly ThreadComment[]): Promise<void> {
+    const lacking = comments.filter((one) => lacksContext(one) && !this.pastContexts.has(one.id));
+    if (lacking.length === 0) return;
+    const history = await this.#app.client
+      .history({ ...this.#name, r: 'one', withOlder: true, parents: true })
+      .catch(() => null);
+    if (history !== null) this.pastContexts = new Map([...this.pastContexts, ...pastContexts(lacking, history)]);
   }
 
   /** After a failure the comment stays unread, and is marked when it is next seen. */

@@ -2,8 +2,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { syntaxTree } from '@codemirror/language';
 import { Text, type ChangeSpec, type EditorState } from '@codemirror/state';
+import fc from 'fast-check';
 import { QUOTE_CHARS_MAX } from '../../../../../main/shared/comment-limits.ts';
-import { ReadableText } from '../../../../../renderer/content/comments/passages.ts';
+import { ReadableText } from '../../../../../main/shared/quotes/passages.ts';
 import {
   locateQuotes,
   passageAt,
@@ -19,7 +20,7 @@ const marks = (state: EditorState): readonly string[] =>
   state.field(quotedPassages).map(({ from, to }) => state.sliceDoc(from, to));
 
 function located(state: EditorState, ...texts: readonly string[]): EditorState {
-  const quotes = texts.map((text) => ({ id: text, text, isCurrent: true }));
+  const quotes = texts.map((text) => ({ id: text, text, quotePrefix: '' }));
   return state.update({ effects: setPassages.of(locateQuotes(state, readable(state), quotes).passages) }).state;
 }
 
@@ -120,12 +121,48 @@ test('a quote with its context marks its own passage or none', () => {
     ['Deliver on |Friday| to the back door, please', 'Pay on Friday. Bring it by |Friday| to the back door, please'],
     [`A. ${same} Friday\n\nB. ${same} |Friday|`, `A. ${same} Friday\n\nB. ${same} |Friday|`],
     [`A. ${same} Friday\n\nB. ${same} |Friday|`, `A. ${same} Friday\n\nB. ${same} Monday`],
-    ['|Friday|', 'On |Friday|'],
+    [
+      'Pay on Friday\nDeliver on |Friday|\n\nNotes from the last meeting',
+      'Pay on Friday\n\nNotes from the last meeting',
+    ],
+    [`${same}\n|Friday|: deliver\nFriday: pay`, `${same}\nFriday: pay`],
+    [`Anna delivers on |Friday|\n\n${same}`, `Anna delivers on Monday\nBen pays on Friday\n\n${same}`],
+    [`${same} |Friday| at ten, please`, `${same} Monday at ten, please\n${same} Friday at nine`],
+    ['Order the oak boards by |Friday|.', 'Order the pine boards by |Friday|.'],
+    ['Pay on Friday\nDeliver on |Friday|', 'Pay on Friday\nDeliver on |Friday| at ten'],
+    ['Oak boards by |Friday|\nPine boards by Friday', 'Pine boards by Friday'],
+    ['Sweep\n|Oil|\nLock up', 'Rest\n|Oil|\nGo home'],
+    ['|Empty the dust extractor|', 'Ben: |Empty the dust extractor| today\nLock up'],
+    ['Mon: Empty the dust extractor\nTue: |Empty the dust extractor|', 'Mon: Empty the dust extractor'],
   ] as const)
     assert.equal(markedIn(selected, expected.replaceAll('|', '')), expected);
 });
 
-test('a quote without context marks nothing in a note that has changed since', () => {
+test('lines that are deleted, added and moved never give a comment another passage', () => {
+  const heads = ['', 'Pay on ', 'Deliver on ', 'Order oak boards by ', 'Order pine boards by '];
+  const tails = ['', '.', ': call Ben', ' at ten, please unlock the gate'];
+  const fridays = heads.flatMap((head) => tails.map((tail) => `${head}Friday${tail}`));
+  const others = ['Notes from the last meeting of the workshop', 'Plan for the coming week in the yard'];
+  const notes = fc.shuffledSubarray([...fridays, ...others], { minLength: 1, maxLength: 6 });
+  const added = fc.subarray(['Ben is away on Friday', 'Friday is a holiday', 'Call Cleo about the new saw blades']);
+  const edits = fc
+    .tuple(notes, added)
+    .chain(([lines, more]) =>
+      fc.tuple(fc.constant(lines), fc.shuffledSubarray([...lines, ...more]), fc.nat(lines.length - 1)),
+    );
+  fc.assert(
+    fc.property(edits, ([lines, later, at]) => {
+      fc.pre(lines[at]?.includes('Friday') === true);
+      const withBars = (all: readonly string[]): string =>
+        all.map((line) => (line === lines[at] ? line.replace('Friday', '|Friday|') : line)).join('\n');
+      const marked = markedIn(withBars(lines), later.join('\n'));
+      assert.ok([withBars(later), later.join('\n')].includes(marked), marked);
+    }),
+    { seed: 20_270_105, numRuns: 300 },
+  );
+});
+
+test('a quote without context marks nothing', () => {
   const state = note('Deliver on Monday. Pay on Friday.');
   assert.deepEqual(locateQuotes(state, readable(state), [{ id: 'x', text: 'Friday' }]).passages, []);
 });

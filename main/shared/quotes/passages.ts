@@ -1,18 +1,18 @@
-/* eslint-disable ringleaf/no-bare-text -- syntax node names */
 /**
  * Turns a selection into a quote, and finds the quoted passage again. A quote consists of whole words and has no
  * Markdown, so it is the same in the formatted view and in the source, and survives a change of formatting.
  */
-import type { Text } from '@codemirror/state';
 import type { SyntaxNodeRef, Tree } from '@lezer/common';
-import type { QuoteContext } from '../../../main/contract/index.ts';
-import { QUOTE_CHARS_MAX } from '../../../main/shared/comment-limits.ts';
-import { decodeEntitiesAndEscapes } from '../../../main/shared/links/entities.ts';
-import { linkOfSyntaxNode } from '../../../main/shared/links/link-at.ts';
-import { KEY_MARKS, TITLE_SLASH } from '../../../main/shared/meaning/rows.ts';
-import { overlaps } from '../../../main/shared/span.ts';
-import { isLineBreak } from '../notes/pieces.ts';
+import type { QuoteContext } from '../../contract/index.ts';
+import { QUOTE_CHARS_MAX } from '../comment-limits.ts';
+import { decodeEntitiesAndEscapes } from '../links/entities.ts';
+import { linkOfSyntaxNode, type Source } from '../links/link-at.ts';
+import { KEY_MARKS, TITLE_SLASH } from '../meaning/rows.ts';
+import { overlaps } from '../span.ts';
 import { contextOf, fitting } from './quote-context.ts';
+import { isInWord } from './word-edges.ts';
+
+type Doc = Source['doc'] & { readonly length: number };
 
 export interface Passage {
   readonly from: number;
@@ -39,11 +39,7 @@ const HIDDEN: ReadonlySet<string> = new Set([
 ]);
 const SPACES: ReadonlySet<string> = new Set(['TableDelimiter', 'Image', 'NotePicture']);
 const LINKS: ReadonlySet<string> = new Set(['Link', 'NoteLink', 'Autolink']);
-const LETTER = /[\p{L}\p{M}\p{N}]/u;
-/** These scripts have no spaces between words, so a quote may end at any letter. */
-const UNSPACED = /[\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Myanmar}]/u;
-/** A sign that belongs to the letter before it: a combining mark, or the vowel AM of Thai and Lao. */
-const DEPENDENT = /[\p{M}\u0e33\u0eb3]/u;
+const LINE_BREAK = /^<br\s*\/?>$/i;
 const ONLY_WORDS = /^[\p{L}\p{M}\p{N}\s]*$/u;
 
 /** A text without its markup, with a map back to the source. */
@@ -54,8 +50,8 @@ export class ReadableText {
   readonly #runs: (Passage & { readonly at: number; readonly length: number })[] = [];
 
   /** @param tree The Markdown tree. Without one, the text has no markup. */
-  constructor(doc: Text, tree?: Tree) {
-    this.#source = doc.toString();
+  constructor(doc: Doc, tree?: Tree) {
+    this.#source = doc.sliceString(0, doc.length);
     let [text, end] = ['', 0];
     const append = (from: number, to: number, shown = this.#source.slice(from, to)): void => {
       if (shown !== '') this.#runs.push({ from, to, at: text.length, length: shown.length });
@@ -150,7 +146,7 @@ export class ReadableText {
 }
 
 /** Sorted by offset. A range may lie within an earlier one. */
-function markupOf(doc: Text, tree: Tree): readonly Markup[] {
+function markupOf(doc: Doc, tree: Tree): readonly Markup[] {
   const found: Markup[] = [];
   tree.iterate({
     enter(node) {
@@ -160,14 +156,14 @@ function markupOf(doc: Text, tree: Tree): readonly Markup[] {
       else if (LINKS.has(name)) found.push(...linkMarkup(doc, node));
       else if (name === 'Escape') found.push({ from, to: from + 1, shown: '' });
       else if (name === 'Entity') found.push({ from, to, shown: decodeEntitiesAndEscapes(doc.sliceString(from, to)) });
-      else if (name === 'HardBreak' || (name === 'HTMLTag' && isLineBreak(doc.sliceString(from, to))))
+      else if (name === 'HardBreak' || (name === 'HTMLTag' && LINE_BREAK.test(doc.sliceString(from, to))))
         found.push({ from, to, shown: '\n' });
     },
   });
   return found.sort((a, b) => a.from - b.from);
 }
 
-function linkMarkup(doc: Text, { node }: SyntaxNodeRef): readonly Markup[] {
+function linkMarkup(doc: Doc, { node }: SyntaxNodeRef): readonly Markup[] {
   const link = linkOfSyntaxNode({ doc }, node);
   if (link === null) return [];
   const { from, to, textFrom, textTo } = link;
@@ -193,15 +189,4 @@ function occurrences(text: string, quote: string): readonly Passage[] {
     pattern.lastIndex = from + 1;
   }
   return found;
-}
-
-/** Whether an offset splits a word, a number such as `0.55`, or a letter and its marks. */
-function isInWord(text: string, offset: number): boolean {
-  const [head, tail] = [text.slice(Math.max(0, offset - 2), offset), text.slice(offset, offset + 2)];
-  const [before = '', after = ''] = [Array.from(head).at(-1), Array.from(tail)[0]];
-  if (before.trim() === '') return false;
-  const isInPair = (text.codePointAt(offset - 1) ?? 0) > 0xffff;
-  const isInNumber = /^\d[.,]\d$/.test(before + tail) || /^\d[.,]\d$/.test(head + after);
-  if (isInPair || isInNumber || DEPENDENT.test(after)) return true;
-  return [before, after].every((sign) => LETTER.test(sign) && !UNSPACED.test(sign));
 }
