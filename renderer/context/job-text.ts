@@ -58,7 +58,9 @@ export function jobOutcomeText(job: Job): string {
     job.attachmentsLeft === true ? t('attachmentsLeft') : '',
     job.unindexed === undefined ? '' : t('linksUnscanned', { names: job.unindexed.map(visibleFolder).join(', ') }),
   ].filter((remark) => remark !== '');
-  if (!isComplete(job)) return [shortfallOf(job), ...remarks].join(' ');
+  // A row can move although its name column refuses the new name.
+  const hasMovedAll = job.kind === 'move' && job.state === 'done' && job.done > 0 && job.done === job.total;
+  if (!isComplete(job) && !hasMovedAll) return [shortfallOf(job), ...remarks].join(' ');
   // A success text has no full stop of its own.
   return remarks.length === 0 ? successOf(job) : `${successOf(job)}. ${remarks.join(' ')}`;
 }

@@ -7,12 +7,13 @@ import { type Device, formTeam } from './virtual-team.ts';
 const bucket = 'tools';
 const TOOLS = 'Article,Price\nAxe,12\nSaw,30\nSaw,31\nVice,45\n';
 
-async function importCsv(device: Device, csv: string): Promise<void> {
+async function importCsv(device: Device, csv: string) {
   const { id } = await device.call('openSheetImport', { name: 'a.csv', bucket, dryRun: false });
   await device.call('uploadSheet', { id, bytes: Buffer.from(csv).toString('base64'), isLast: true });
   const job = await device.call('awaitJob', { id });
   assert.ok(job.kind === 'sheet-import');
   assert.deepEqual(job.details.report?.failures, []);
+  return job;
 }
 
 async function setUp(t: TestContext, csv?: string) {
@@ -26,26 +27,22 @@ async function setUp(t: TestContext, csv?: string) {
 }
 
 /** Each row as `key: values`, with `|` between the versions of a conflict. */
-async function rowsOn(device: Device, folder = bucket): Promise<readonly string[]> {
+async function rowsOn(device: Device): Promise<readonly string[]> {
   const valuesOf = (text: string | null = null): string => Object.values(JSON.parse(text ?? '{}') as object).join(' ');
-  const { rows } = await device.call('rows', { bucket: folder });
+  const { rows } = await device.call('rows', { bucket });
   return rows.map(({ key, text, versions = [text] }) => `${key}: ${versions.map(valuesOf).toSorted().join('|')}`);
 }
 
-const rename = (device: Device, from: string, to: string, folder = bucket) =>
+const rename = (device: Device, from: string, to: string) =>
   device
-    .call('startMove', { items: [{ from: { bucket: folder, key: from }, to: { bucket: folder, key: to } }] })
+    .call('startMove', { items: [{ from: { bucket, key: from }, to: { bucket, key: to } }] })
     .then(({ id }) => device.call('awaitJob', { id }));
-const put = (device: Device, key: string, row: object, folder = bucket) =>
-  device.call('put', {
-    bucket: folder,
-    key,
-    value: JSON.stringify(row),
-    encoding: 'utf8',
-    contentType: 'application/json',
-  });
-const setPrice = (device: Device, key: string, price: number) =>
-  device.call('patch', { bucket, key, fields: [{ field: 'Price', to: String(price) }], fallback: true });
+const put = (device: Device, key: string, row: object) =>
+  device.call('put', { bucket, key, value: JSON.stringify(row), encoding: 'utf8', contentType: 'application/json' });
+const patch = (device: Device, key: string, field: string, value: unknown) =>
+  device.call('patch', { bucket, key, fields: [{ field, to: JSON.stringify(value) }], fallback: true });
+const undo = async (device: Device, { id }: { readonly id: string }) =>
+  device.call('awaitJob', { id: (await device.call('undoJob', { id })).id });
 
 test('a rename leaves no former name behind, also after an undo, an export and an import', TIMEOUT, async (t) => {
   const { ada, ben, expect } = await setUp(t, TOOLS);
@@ -53,7 +50,7 @@ test('a rename leaves no former name behind, also after an undo, an export and a
   await expect(...imported);
   const { id } = await rename(ben, 'Saw (2)', 'Hand saw');
   await expect('Axe: Axe 12', 'Hand saw: Hand saw 31', 'Saw: Saw 30', 'Vice: Vice 45');
-  await ben.call('awaitJob', { id: (await ben.call('undoJob', { id })).id });
+  await undo(ben, { id });
   await expect(...imported);
 
   await rename(ben, 'Axe', 'Hatchet');
@@ -64,18 +61,20 @@ test('a rename leaves no former name behind, also after an undo, an export and a
   const { transferId } = await ada.call('startExport', { bucket, format: 'csv' });
   const csv = Buffer.from((await ada.call('nextExport', { transferId })).text, 'base64').toString();
   assert.doesNotMatch(csv, /^Axe|,Axe,/m);
-  await importCsv(ada, csv.replace(/^Vice,/m, 'Clamp,'));
+  const job = await importCsv(ada, csv.replace(/^Vice,/m, 'Clamp,'));
   await expect('Clamp: Clamp 45', ...renamed.slice(0, -1));
+  await undo(ada, job);
+  await expect(...renamed);
 });
 
 test('a rename keeps edits that were made apart, and every version of a conflict', TIMEOUT, async (t) => {
   const { team, ada, ben, expect } = await setUp(t, 'Article,Price\nAxe,12\nSaw,30\n');
   await expect('Axe: Axe 12', 'Saw: Saw 30');
   await team.separate([ada], [ben]);
-  await setPrice(ada, 'Axe', 13);
-  await setPrice(ben, 'Axe', 14);
+  await patch(ada, 'Axe', 'Price', 13);
+  await patch(ben, 'Axe', 'Price', 14);
   await rename(ada, 'Saw', 'Hand saw');
-  await setPrice(ben, 'Saw', 35);
+  await patch(ben, 'Saw', 'Price', 35);
   await team.heal();
   await expect('Axe: Axe 13|Axe 14', 'Hand saw: Hand saw 35');
   await rename(ben, 'Axe', 'Hatchet');
@@ -83,24 +82,77 @@ test('a rename keeps edits that were made apart, and every version of a conflict
   assert.deepEqual((await ben.call('get', { bucket, key: 'Hatchet', inConflict: true })).disputed, ['Price']);
 });
 
-test(
-  'a table without declared columns follows too, but a value that equals a key by chance stays',
-  TIMEOUT,
-  async (t) => {
-    const { ada, expect } = await setUp(t);
-    for (const number of [1, 2, 3]) await put(ada, String(number), { number, stock: 1 });
-    await rename(ada, '1', '7');
-    await expect('2: 2 1', '3: 3 1', '7: 7 1');
+test('a rename changes no field that an import did not declare', TIMEOUT, async (t) => {
+  const { ada, expect } = await setUp(t);
+  for (const id of ['u1', 'u2']) await put(ada, id, { id });
+  await rename(ada, 'u1', 'old');
+  await expect('old: u1', 'u2: u2');
+  await ada.call('changeSchema', { bucket, changes: [{ column: 'id', set: { kind: 'text' } }] });
+  await rename(ada, 'old', 'u1');
+  await rename(ada, 'u2', 'u3');
+  await expect('u1: u1', 'u3: u2');
+});
 
-    await put(ada, 'a', { id: 'a' }, 'sessions');
-    await rename(ada, 'a', 'b', 'sessions');
-    assert.deepEqual(await rowsOn(ada, 'sessions'), ['b: a'], "a program's plain bucket is no table");
-  },
-);
+test('a rename changes one column, and only if it holds the name of every row', TIMEOUT, async (t) => {
+  const { ada, expect } = await setUp(t, 'Shelf,Stock\n1,1\n2,2\n3,3\n');
+  await patch(ada, '1', 'Contact', '1');
+  await rename(ada, '1', 'Top');
+  await expect('2: 2 2', '3: 3 3', 'Top: Top 1 1');
+  await patch(ada, '3', 'Shelf', 'Low');
+  await rename(ada, '2', 'Middle');
+  await expect('3: Low 3', 'Middle: 2 2', 'Top: Top 1 1');
+});
+
+test('an undo reverts only what the rename wrote', TIMEOUT, async (t) => {
+  const { ada, expect } = await setUp(t, 'Customer,City\nJones,Oslo\nSmith,Bonn\n');
+  await patch(ada, 'Jones', 'Customer', 'Jones Ltd');
+  await undo(ada, await rename(ada, 'Jones', 'Jones Ltd'));
+  await expect('Jones: Jones Ltd Oslo', 'Smith: Smith Bonn');
+  await patch(ada, 'Jones', 'Customer', 'Jones');
+  const renamed = await rename(ada, 'Smith', 'Smyth');
+  await patch(ada, 'Smyth', 'Customer', 'Smyth & Co');
+  await undo(ada, renamed);
+  await expect('Jones: Jones Oslo', 'Smith: Smyth & Co Bonn');
+});
+
+test('either answer to two renames made apart leaves one name', TIMEOUT, async (t) => {
+  const { team, ada, ben, expect } = await setUp(t, 'Article,Price\nAxe,12\nSaw,30\n');
+  await expect('Axe: Axe 12', 'Saw: Saw 30');
+  for (const keeps of [true, false]) {
+    const from = (await ada.call('rows', { bucket })).rows[1]!.key;
+    await team.separate([ada], [ben]);
+    await rename(ada, from, `${from} A`);
+    await rename(ben, from, `${from} B`);
+    await team.heal();
+    let [key, other] = ['', ''];
+    await team.until(async () => {
+      const { rows } = await ada.call('rows', { bucket });
+      assert.deepEqual([rows.length, rows[1]?.siblings], [2, 2]);
+      key = rows[1]!.key;
+      other = (await ada.call('get', { bucket, key })).otherTitle?.key ?? assert.fail('no other title yet');
+    });
+    await (keeps ? ada.call('keepTitle', { bucket, key }) : rename(ada, key, other));
+    const name = keeps ? key : other;
+    await expect('Axe: Axe 12', `${name}: ${name} 30`);
+  }
+});
+
+test('a rename reports a name that it could not write, and can be undone', TIMEOUT, async (t) => {
+  const { ada } = await setUp(t, 'Article,Price\nAxe,12\nSaw,30\n');
+  const empty = JSON.stringify({ Article: 'Saw', text: '' });
+  const { context } = await ada.call('get', { bucket, key: 'Saw' });
+  const value = JSON.stringify({ Article: 'Saw', text: 'x'.repeat(1024 * 1024 - empty.length) });
+  await ada.call('put', { bucket, key: 'Saw', value, encoding: 'utf8', contentType: 'application/json', context });
+  const job = await rename(ada, 'Saw', 'Hand saw');
+  assert.deepEqual([job.done, job.failed, job.failures[0]?.key], [1, 1, 'Hand saw']);
+  assert.match(job.failures[0]?.message ?? '', /“Article” still has the former name/);
+  await undo(ada, job);
+  assert.equal((await ada.call('get', { bucket, key: 'Saw' })).siblings[0]?.value?.length, value.length);
+});
 
 test('a name does not replace a date', TIMEOUT, async (t) => {
   const { ada, expect } = await setUp(t, 'Date,Amount\n2027-01-04,5\n2027-01-05,6\n2027-01-07,7\n');
-  await rename(ada, '2027-01-04', 'Rent');
   await rename(ada, '2027-01-05', '2027-01-06');
+  await rename(ada, '2027-01-04', 'Rent');
   await expect('2027-01-06: 2027-01-06 6', '2027-01-07: 2027-01-07 7', 'Rent: 2027-01-04 5');
 });

@@ -1,7 +1,14 @@
 /** Moves and deletions, as jobs. Each is reverted by a new job. */
 import { MOVES_BUCKET } from '../../../p2p/index.ts';
 import { findEmptyTargets } from '../columns/carry.ts';
-import type { DeletionItem, DeletionPreview, Job as JobInfo, JobRequest, MoveItem } from '../../contract/index.ts';
+import type {
+  DeletionItem,
+  DeletionPreview,
+  Job as JobInfo,
+  JobRequest,
+  KeyName,
+  MoveItem,
+} from '../../contract/index.ts';
 import { requireAccess } from '../../base/engine/access.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import type { Engine } from '../../base/engine/engine.ts';
@@ -16,10 +23,11 @@ import type { MovePorts } from '../moves/ports.ts';
 import { isLive } from '../../base/formats/versions.ts';
 import { deletionSteps, surveyDeletion } from './deletion-plan.ts';
 import { JobRun, type RunInit } from './job-run.ts';
+import { keepRowName } from './name-fields.ts';
 import { BULK_STATE, type BulkPlan, type BulkState, planFile, readPlan } from './plan.ts';
 import { type BucketPorts, moveSteps, prepareBuckets } from './steps.ts';
 
-export interface BulkInit extends BucketPorts, Pick<RunInit, 'forwarder'> {
+export interface BulkInit extends BucketPorts, Pick<RunInit, 'forwarder' | 'rows'> {
   readonly portsOf: (engine: Engine) => MovePorts;
   readonly links: Pick<Links, 'planRelink' | 'findExclusiveAttachments' | 'linkedFromOutside'>;
   readonly jobs: Jobs;
@@ -29,6 +37,8 @@ export interface Bulk {
   startMove(items: readonly MoveItem[]): Promise<JobInfo>;
   startDeletion(items: readonly DeletionItem[]): Promise<JobInfo>;
   previewDeletion(items: readonly DeletionItem[]): Promise<DeletionPreview>;
+  /** Decides between two concurrent renames in favour of the current key. */
+  keepTitle(name: KeyName): Promise<void>;
   /** Waits for the end of a job. */
   ended(id: string): Promise<JobInfo>;
   /** Like `ended` for a move, but one that changed nothing is forgotten, and its first error is thrown. */
@@ -114,6 +124,7 @@ export async function startBulk(scope: Scope, init: BulkInit): Promise<Bulk> {
   };
   return {
     ended,
+    keepTitle: (name) => keepRowName(runInit, name),
     awaitMoveResult,
     async startMove(items) {
       // A mirror starts moves without a call.

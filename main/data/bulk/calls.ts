@@ -10,7 +10,6 @@ import { choiceRenames } from '../columns/validation.ts';
 import type { ExpiryPorts } from '../expiry/scan.ts';
 import { expiryWarnings } from '../expiry/warnings.ts';
 import type { MovePorts } from '../moves/ports.ts';
-import { keepTitle } from '../moves/identity.ts';
 import { isLive } from '../../base/formats/versions.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { withoutPaths, withoutPhrases } from '../jobs/calls.ts';
@@ -175,7 +174,7 @@ export const BULK_CALLS = defineCalls<BulkHost & LabelsHost>()({
     },
     phone: true,
     async handle(host, name) {
-      await keepTitle(host.session.moves, name);
+      await host.session.bulk.keepTitle(name);
       return {};
     },
   },

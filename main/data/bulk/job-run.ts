@@ -13,7 +13,6 @@ import { ApiError, errorBody, fromDiskError } from '../../contract/api-error.ts'
 import type { JobFailure, KeyName, MoveItem } from '../../contract/index.ts';
 import { HISTORY_KEYS, UNSIZED_KEYS } from '../../base/engine/groups.ts';
 import { unlessRefused } from '../../base/engine/outcomes.ts';
-import type { KeyEngine } from '../../base/engine/steps.ts';
 import { type Job, STOPPED } from '../../base/runtime/job.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import type { FolderMoves } from '../folder-moves/folder-moves.ts';
@@ -22,19 +21,16 @@ import { carriedBy, folderContainsKey, moved } from '../folder-moves/routes.ts';
 import type { Links } from '../links/links.ts';
 import { relink } from '../links/relink.ts';
 import { isLive } from '../../base/formats/versions.ts';
-import type { MovePorts } from '../moves/ports.ts';
 import { UndoJournal } from '../undo/journal.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
 import { hasCode } from '../../shared/reads.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
 import { findStep, runStep, type StepContext } from './key-steps.ts';
-import { NameFields } from './name-fields.ts';
+import { type NamePorts, reversed, withNameEdits } from './name-fields.ts';
 import { type BulkPlan, type BulkState, type JobStep, planFile } from './plan.ts';
 
-export interface RunInit {
+export interface RunInit extends NamePorts {
   readonly scope: Scope;
-  readonly engine: KeyEngine;
-  readonly ports: MovePorts;
   readonly links: Pick<Links, 'planRelink'>;
   readonly folderMoves: FolderMoves;
   readonly forwarder: Pick<Forwarder, 'follow'>;
@@ -51,6 +47,8 @@ export class JobRun {
   /** The steps that succeeded, in the order in which they did, each with the step that reverts it. */
   readonly #done = new Map<JobStep, JobStep>();
   readonly #errors = new Map<JobStep, unknown>();
+  /** The rows that have moved, but still have the former name in their name column. */
+  readonly #formerNames: (readonly [JobStep, unknown])[] = [];
   #plan: BulkPlan;
   #begun: Promise<void> | undefined;
   /** The files that a deletion has moved instead. */
@@ -65,7 +63,7 @@ export class JobRun {
     this.#plan = plan;
     this.#context = {
       ...init,
-      nameFields: new NameFields(init.ports),
+      onFormerName: (from, error) => void this.#formerNames.push([{ from }, error]),
       kind: request.kind,
       isUndo: undoes !== undefined,
       optionsFor: (from, to) =>
@@ -110,15 +108,32 @@ export class JobRun {
   async #move(items: readonly MoveItem[]): Promise<void> {
     const { steps, relink: planned } = this.#plan;
     if (planned === undefined) {
-      await this.#runSteps(steps);
+      if (await this.#planNameEdits()) await this.#runSteps(this.#plan.steps);
       this.#init.scope.signal.throwIfAborted();
       this.#plan = { ...this.#plan, stayed: await this.#stayed() };
       if (this.#done.size > 0) await this.#carrySchemas(items);
     } else {
-      for (const step of steps) this.#done.set(step, { from: step.to ?? step.from, to: step.from });
+      for (const step of steps) this.#done.set(step, reversed({ to: step.from, ...step }));
       this.#job.report({ done: steps.length });
     }
     await this.#relink();
+  }
+
+  /** Returns `false`, and fails every step, if a table cannot be read. An undo has the edits of the job that it reverts. */
+  async #planNameEdits(): Promise<boolean> {
+    const { steps } = this.#plan;
+    const hasEdit = ({ nameEdit }: JobStep): boolean => nameEdit !== undefined;
+    if (this.#context.isUndo || steps.some(hasEdit)) return true;
+    try {
+      const edited = await withNameEdits(this.#init, steps);
+      if (edited.some(hasEdit)) await this.#save({ steps: edited });
+      return true;
+    } catch (error) {
+      if (!(error instanceof ApiError)) throw error;
+      for (const step of steps) this.#errors.set(step, error);
+      this.#reportSteps();
+      return false;
+    }
   }
 
   /** Files move while the folder's notes are live, so that the links of a note that is restored later lead to them. */
@@ -231,14 +246,19 @@ export class JobRun {
       }
       this.#job.report({ done: this.#done.size - this.#kept });
     });
+    this.#reportSteps();
+  }
+
+  #reportSteps(): void {
     // An attachment that cannot move stays where it is, and the note's links lead there.
     const errors = [...this.#errors].filter(([{ note }]) => note === undefined);
+    const failures = [...errors, ...this.#formerNames];
     this.#job.report({
       done: this.#done.size - this.#kept,
       total: this.#plan.steps.length - this.#kept - (this.#errors.size - errors.length),
       ...(this.#kept > 0 && { kept: this.#kept }),
-      failures: errors.slice(0, FAILURES_MAX).map(([step, error]) => failureOf(step, error)),
-      failed: errors.length,
+      failures: failures.slice(0, FAILURES_MAX).map(([step, error]) => failureOf(step, error)),
+      failed: failures.length,
     });
   }
 
@@ -273,7 +293,8 @@ export class JobRun {
     const plan = this.#plan.relink ?? (await links.planRelink(moves));
     scope.signal.throwIfAborted();
     // A plan made after some links were rewritten could rewrite them again.
-    if (plan.sources.length > 0) await this.#save({ ...(isMove && { steps: moves }), relink: plan });
+    const steps = [...this.#done.keys()].map(({ note: _, ...step }) => step);
+    if (plan.sources.length > 0) await this.#save({ ...(isMove && { steps }), relink: plan });
     const areLinksIncomplete = !plan.complete || (!isMove && job.state.areLinksIncomplete === true);
     job.report({ areLinksIncomplete, ...(plan.unindexed && { unindexed: plan.unindexed }) });
     const names = new Map(moves.map(({ from, to }) => [keyId(from), to]));

@@ -5,7 +5,6 @@ import { ApiError } from '../../contract/api-error.ts';
 import type { JobRequest, KeyName } from '../../contract/index.ts';
 import { expiredVersions } from '../expiry/restored.ts';
 import { updateIdsAt } from '../ids/ids.ts';
-import { unlessRefused } from '../../base/engine/outcomes.ts';
 import { isLive } from '../../base/formats/versions.ts';
 import { hasArrivedFrom, moveKey, type MoveOptions } from '../moves/moving/move-key.ts';
 import { isFollowedIn, type MovePorts } from '../moves/ports.ts';
@@ -14,7 +13,7 @@ import { revive } from '../moves/deleted/revive.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { hasCode } from '../../shared/reads.ts';
 import { DELETION, entryOf, hashOfVersion, type UndoJournal } from '../undo/journal.ts';
-import type { NameFields } from './name-fields.ts';
+import { applyNameEdit, reversed } from './name-fields.ts';
 import type { JobStep } from './plan.ts';
 import { undeleteVersions } from './undeletion.ts';
 import type { KeyEngine } from '../../base/engine/steps.ts';
@@ -22,7 +21,6 @@ import type { KeyEngine } from '../../base/engine/steps.ts';
 export interface StepContext {
   readonly engine: KeyEngine;
   readonly ports: MovePorts;
-  readonly nameFields: NameFields;
   readonly kind: JobRequest['kind'];
   readonly isUndo: boolean;
   readonly optionsFor: (from: KeyName, to: KeyName) => MoveOptions;
@@ -34,21 +32,23 @@ export interface StepContext {
   readonly isResumed: boolean;
   /** Receives the wall time of each version that a deletion replaces. */
   readonly onDeleted: (writtenAt: number) => void;
+  /** A row has moved to this key, but its name column has kept the former name. */
+  readonly onFormerName: (name: KeyName, error: ApiError) => void;
 }
 
 /**
  * @returns The step that reverts this one.
  * @throws ApiError if the key is left as it was.
  */
-export async function runStep(
-  context: StepContext,
-  { from, to, versions = [], origin, restored }: JobStep,
-): Promise<JobStep> {
+export async function runStep(context: StepContext, step: JobStep): Promise<JobStep> {
+  const { from, to, versions = [], origin, restored } = step;
   const { keys } = context.ports;
   if (to !== undefined) {
     // The target is held too, because two moves onto one key would both find it free.
-    await keys.inTurn([from, to], () => moveWithIds(context, from, to));
-    return { from: to, to: from };
+    return keys.inTurn([from, to], async () => {
+      await moveWithIds(context, from, to);
+      return finishMove(context, { ...step, to });
+    });
   }
   return keys.inTurn(from, () =>
     context.kind === 'deletion' ? remove(context, from, restored) : undeleteVersions(context, from, versions, origin),
@@ -56,11 +56,13 @@ export async function runStep(
 }
 
 /** Returns the step that reverts this one, if this one was made before a restart. */
-export async function findStep(
-  { ports, kind, journal }: StepContext,
-  { from, to }: JobStep,
-): Promise<JobStep | undefined> {
-  if (to !== undefined) return (await hasArrivedFrom(ports, from, to)) ? { from: to, to: from } : undefined;
+export async function findStep(context: StepContext, step: JobStep): Promise<JobStep | undefined> {
+  const { ports, kind, journal } = context;
+  const { from, to } = step;
+  if (to !== undefined) {
+    const hasMoved = await hasArrivedFrom(ports, from, to);
+    return hasMoved ? ports.keys.inTurn(to, () => finishMove(context, { ...step, to })) : undefined;
+  }
   const { siblings } = await ports.keys.read(from);
   const live = siblings.filter(isLive);
   if (kind === 'undeletion') return live.length > 0 ? { from, restored: live.map(hashOfVersion) } : undefined;
@@ -69,24 +71,31 @@ export async function findStep(
   return { from, ...(origin !== undefined && { origin }) };
 }
 
-/** Moves a record, and updates its permanent ids and its name fields. The caller holds both keys in the key order. */
+/** Returns the step that reverts the move. */
+async function finishMove(
+  { ports, onFormerName }: StepContext,
+  step: JobStep & { readonly to: KeyName },
+): Promise<JobStep> {
+  const error = await applyNameEdit(ports, step.to, step.nameEdit);
+  if (error !== undefined) onFormerName(step.to, error);
+  return reversed(step);
+}
+
+/** Moves a record, and updates its permanent ids. The caller holds both keys in the key order. */
 export async function moveWithIds(
   {
     engine,
     ports,
-    nameFields,
     isUndo,
     isResumed,
     optionsFor,
-  }: Pick<StepContext, 'engine' | 'ports' | 'nameFields' | 'isUndo' | 'isResumed' | 'optionsFor'>,
+  }: Pick<StepContext, 'engine' | 'ports' | 'isUndo' | 'isResumed' | 'optionsFor'>,
   from: KeyName,
   to: KeyName,
 ): Promise<void> {
   // After a failure, `IdUpdater` makes the update.
   const updateIds = (...names: KeyName[]): Promise<void> => updateIdsAt(engine, names).catch(() => undefined);
   await updateIds(from);
-  // The move itself reports a key that cannot be read.
-  const fields = (await unlessRefused(nameFields.find(from, to))) ?? [];
   try {
     // An undo must not take along another note that has the title now.
     if (isUndo && !(await hasArrivedFrom(ports, to, from)) && !(await reviveExpired(ports, to, from))) throw changed();
@@ -96,7 +105,6 @@ export async function moveWithIds(
     if (!isResumed || !mayBeDone || !(await hasArrivedFrom(ports, from, to))) throw error;
   }
   await updateIds(to, from);
-  await unlessRefused(nameFields.rename(fields, from, to, isUndo));
 }
 
 /**

@@ -1,131 +1,203 @@
 /**
- * An import stores a row's name twice: as its key, and in the field of the column that gave the key. A table shows them
- * as one column, so a rename changes that field too.
+ * Keeps a table's `nameColumn` equal to its keys. A job plans and saves its edits before it moves a row, so a restart
+ * repeats them, and an undo reverts only them.
  */
+import * as v from 'valibot';
 import { type ReadSibling, union } from '../../../p2p/index.ts';
-import { listPages } from '../../base/engine/every-key.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
+import { unlessRefused } from '../../base/engine/outcomes.ts';
 import { jsonOf } from '../../base/formats/values.ts';
-import { covering, isLive } from '../../base/formats/versions.ts';
+import { covering } from '../../base/formats/versions.ts';
+import { ApiError, errorBody, fromDiskError } from '../../contract/api-error.ts';
 import type { ColumnSpec, KeyName } from '../../contract/index.ts';
-import { titleColumn } from '../../shared/columns/roles.ts';
+import { eachLimit } from '../../shared/each-limit.ts';
 import { columnTypeOf } from '../../shared/fields/column-types.ts';
 import { withField } from '../../shared/fields/record.ts';
 import { plainFileName, withoutSuffix, withSlashes } from '../../shared/meaning/rows.ts';
-import { isNameOfRow, rowFieldValue, type TableRow, toTableRow } from '../../shared/table/rows.ts';
-import { isJsonType } from '../../shared/type-essence.ts';
+import { t } from '../../shared/messages/errors.ts';
+import { isImportedColumn, nameColumn } from '../../shared/table/name-column.ts';
+import { isNameOfRow, repeatsNames, rowFieldValue, type TableRow, toTableRow } from '../../shared/table/rows.ts';
 import { readSchema } from '../columns/schemas.ts';
+import { findRivalMoveTarget, keepTitle } from '../moves/identity.ts';
 import { writeStep } from '../moves/moving/writes.ts';
-import { isFollowedIn, type MovePorts } from '../moves/ports.ts';
+import type { MovePorts } from '../moves/ports.ts';
 import { marksToRewrite } from '../moves/write-marks.ts';
+import { RowReader } from '../queries/row-reader.ts';
+import type { RowCache } from '../records/row-cache.ts';
 
-/** The number of rows that show which fields hold the names. */
-const SAMPLE_ROWS = 20;
-/** Pages may hold only notes or files. */
-const SAMPLE_PAGES = 50;
+/** `from` and `to` are the field's JSON. */
+export const NAME_EDIT = v.object({ field: v.string(), from: v.string(), to: v.string() });
+export type NameEdit = v.InferOutput<typeof NAME_EDIT>;
 
-interface NameField {
-  readonly field: string;
-  readonly spec: ColumnSpec | undefined;
+export interface NamePorts {
+  readonly engine: Engine;
+  readonly ports: MovePorts;
+  readonly rows?: RowCache | undefined;
 }
 
-/** Lives as long as one job, so that each table is sampled once, before the job changes its rows. */
-export class NameFields {
-  readonly #ports: MovePorts;
-  readonly #columns = new Map<string, Promise<readonly ColumnSpec[]>>();
-  readonly #samples = new Map<string, Promise<readonly TableRow[]>>();
+interface Move {
+  readonly from: KeyName;
+  readonly to?: KeyName;
+}
 
-  constructor(ports: MovePorts) {
-    this.#ports = ports;
+interface RowRename {
+  /** The row's present key. */
+  readonly key: string;
+  readonly formerName: string;
+  readonly name: string;
+}
+
+/** Adds `nameEdit` to the moves that rename a row of an imported table. The caller holds no key in the key order. */
+export async function withNameEdits<T extends Move>(
+  ports: NamePorts,
+  moves: readonly T[],
+): Promise<readonly (T & { readonly nameEdit?: NameEdit })[]> {
+  const tables = new Map<string, RowRename[]>();
+  for (const { from, to } of moves) {
+    if (to?.bucket !== from.bucket || plainFileName(from.key) === plainFileName(to.key)) continue;
+    if (!tables.has(from.bucket)) tables.set(from.bucket, []);
+    tables.get(from.bucket)?.push({ key: from.key, formerName: from.key, name: to.key });
   }
+  const edits = new Map<string, ReadonlyMap<string, NameEdit>>();
+  for (const [bucket, renames] of tables) edits.set(bucket, await planEdits(ports, bucket, renames));
+  return moves.map((move) => {
+    const nameEdit = edits.get(move.from.bucket)?.get(move.from.key);
+    return nameEdit === undefined ? move : { ...move, nameEdit };
+  });
+}
 
-  /** The fields that repeat the name `from`, in this row and in most others. The row may be at `to` already. */
-  async find(from: KeyName, to: KeyName): Promise<readonly NameField[]> {
-    if (plainFileName(from.key) === plainFileName(to.key)) return [];
-    const versions = await this.#versionsAt(from).then((live) => (live.length > 0 ? live : this.#versionsAt(to)));
-    const rows = versions.flatMap((version) => rowOf(from.key, version) ?? []);
-    if (rows.length === 0) return [];
-    const columns = await cached(this.#columns, from.bucket, async () => {
-      return (await readSchema(this.#ports.keys.engine, from.bucket)).columns;
-    });
-    const isTable = columns.length > 0 || isFollowedIn(this.#ports, from.bucket);
-    if (!isTable || titleColumn(columns) !== undefined) return [];
-    const own = [...new Set(rows.flatMap(({ values }) => Object.keys(values)))]
-      .map((field) => ({ field, spec: columns.find((column) => column.field === field) }))
-      .filter((named) => rows.some((row) => holdsName(row, named)));
-    if (own.length === 0) return [];
-    const sample = await cached(this.#samples, from.bucket, () => this.#sample(from.bucket));
-    const others = sample.filter(({ key }) => key !== from.key && key !== to.key);
-    return own.filter((named) => {
-      const filled = others.filter((row) => rowFieldValue(row, named.field) !== undefined);
-      return 2 * filled.filter((row) => holdsName(row, named)).length >= filled.length;
-    });
+/** The move that reverts this one. */
+export function reversed({ from, to, nameEdit }: Required<Move> & { readonly nameEdit?: NameEdit }) {
+  const edit = nameEdit && { field: nameEdit.field, from: nameEdit.to, to: nameEdit.from };
+  return { from: to, to: from, ...(edit && { nameEdit: edit }) };
+}
+
+/**
+ * Changes each version whose field still has the former name. Can be repeated. The caller holds the key in the key order.
+ * @returns The error to report if the field keeps the former name. The row's move stands.
+ */
+export async function applyNameEdit(
+  ports: MovePorts,
+  name: KeyName,
+  edit: NameEdit | undefined,
+): Promise<ApiError | undefined> {
+  if (edit === undefined) return undefined;
+  try {
+    await writeEdit(ports, name, edit);
+    return undefined;
+  } catch (thrown) {
+    const { code } = errorBody(fromDiskError(thrown));
+    return new ApiError(code, t.phrase('formerNameKept', { field: edit.field }));
   }
+}
 
-  /** Gives the fields the name of the moved row. Can be repeated. The caller holds both keys in the key order. */
-  async rename(fields: readonly NameField[], from: KeyName, to: KeyName, isUndo: boolean): Promise<void> {
-    if (fields.length === 0) return;
-    const { keys } = this.#ports;
-    const { siblings, context } = await keys.read(to);
-    const earlier = isUndo ? (await keys.history(to)).versions.flatMap((one) => rowOf(to.key, one) ?? []) : [];
-    for (const sibling of siblings) {
-      const row = rowOf(from.key, sibling);
-      if (row?.text === undefined) continue;
-      let { text } = row;
-      for (const named of fields.filter((one) => holdsName(row, one))) {
-        const former = earlier.find((one) => holdsName(one, named))?.fields.get(named.field)?.written;
-        const written = former ?? nameJson(to.key, rowFieldValue(row, named.field), named.spec);
-        if (written !== undefined) text = withField(text, named.field, written);
-      }
-      if (text === row.text) continue;
-      const value = Buffer.from(text);
-      if (siblings.length === 1) await keys.write({ ...to, value, contentType: sibling.contentType, context });
+/** Like `keepTitle`, and replaces the other title in the row's name column. */
+export async function keepRowName(namePorts: NamePorts, name: KeyName): Promise<void> {
+  const { ports } = namePorts;
+  const { bucket, key } = name;
+  const other = await findRivalMoveTarget(ports, name, await ports.keys.read(name));
+  const edits = other && (await planEdits(namePorts, bucket, [{ key, formerName: other.key, name: key }]));
+  const edit = edits?.get(key);
+  // The edit comes first, so that the question stays open if it is refused.
+  if (edit !== undefined) await ports.keys.inTurn(name, () => writeEdit(ports, name, edit));
+  await keepTitle(ports, name);
+}
+
+async function writeEdit(ports: MovePorts, name: KeyName, { field, from, to }: NameEdit): Promise<void> {
+  const { siblings, context } = await ports.keys.read(name);
+  for (const sibling of siblings) {
+    const row = rowOf(name.key, sibling);
+    if (row?.text === undefined || row.fields.get(field)?.written !== from) continue;
+    const value = Buffer.from(withField(row.text, field, to));
+    if (siblings.length === 1) await ports.keys.write({ ...name, value, contentType: sibling.contentType, context });
+    else {
+      // As after a link rewrite, the conflict stays, and each version keeps its author.
+      const past = union(covering([sibling]), marksToRewrite(sibling));
+      await writeStep(ports, name, { ...sibling, value }, { id: [sibling.dot], past, kind: 'relink' });
+    }
+  }
+}
+
+/** Returns the edits by the rows' present keys. */
+async function planEdits(
+  namePorts: NamePorts,
+  bucket: string,
+  renames: readonly RowRename[],
+): Promise<ReadonlyMap<string, NameEdit>> {
+  const { engine, ports } = namePorts;
+  const edits = new Map<string, NameEdit>();
+  // An offline device can move a key although it cannot read the schema. Its window then shows no declared column.
+  const { columns = [] } = (await unlessRefused(readSchema(engine, bucket))) ?? {};
+  if (nameColumn(columns, () => true) === undefined) return edits;
+  const versions = new Map<string, readonly TableRow[]>();
+  await eachLimit(renames, UNSIZED_KEYS, async ({ key, formerName }) => {
+    // The move itself reports a key that cannot be read.
+    const { siblings = [] } = (await unlessRefused(ports.keys.read({ bucket, key }))) ?? {};
+    const rows = siblings.flatMap((sibling) => rowOf(formerName, sibling) ?? []);
+    if (rows.length > 0) versions.set(key, rows);
+  });
+  if (versions.size === 0) return edits;
+  const column = await findNameColumn(namePorts, bucket, columns, versions);
+  if (column === undefined) return edits;
+  const { field } = column;
+  for (const { key, name } of renames) {
+    const row = versions.get(key)?.find((one) => isNameOfRow(one.key, rowFieldValue(one, field), column));
+    const from = row?.fields.get(field)?.written;
+    const to = row && nameJson(name, rowFieldValue(row, field), column);
+    if (from !== undefined && to !== undefined && from !== to) edits.set(key, { field, from, to });
+  }
+  return edits;
+}
+
+/**
+ * Judges every readable row, as the window does.
+ * @param renamed The versions of the rows to rename, under their former names. One version with that name is enough.
+ */
+async function findNameColumn(
+  { engine, ports, rows: cache }: NamePorts,
+  bucket: string,
+  columns: readonly ColumnSpec[],
+  renamed: ReadonlyMap<string, readonly TableRow[]>,
+): Promise<ColumnSpec | undefined> {
+  const candidates = new Set(columns.filter(isImportedColumn));
+  const filled = new Set<ColumnSpec>();
+  const differs = (versions: readonly TableRow[], column: ColumnSpec): boolean =>
+    versions.length > 0 && !versions.some((row) => repeatsNames([row], column.field, column));
+  const observe = (versions: readonly TableRow[]): void => {
+    for (const column of candidates)
+      if (differs(versions, column)) candidates.delete(column);
+      else if (versions.some((row) => rowFieldValue(row, column.field) !== undefined)) filled.add(column);
+  };
+  for (const versions of renamed.values()) observe(versions);
+  const reader = new RowReader(engine, cache, String);
+  for await (const records of reader.scan(bucket))
+    for (const { key, row } of records) {
+      if (candidates.size === 0) return undefined;
+      if (row === undefined || renamed.has(key)) continue;
+      if (![...candidates].some((column) => differs([row], column))) observe([row]);
       else {
-        // As after a link rewrite, the conflict stays, and each version keeps its author.
-        const past = union(covering([sibling]), marksToRewrite(sibling));
-        await writeStep(this.#ports, to, { ...sibling, value }, { id: [sibling.dot], past, kind: 'relink' });
+        // Another job may have moved this row, and not yet have edited it.
+        const text = await ports.keys.inTurn({ bucket, key }, () => reader.one({ bucket, key }));
+        observe(rowsOf(key, text));
       }
     }
-  }
-
-  async #versionsAt(name: KeyName): Promise<readonly ReadSibling[]> {
-    return (await this.#ports.keys.read(name)).siblings.filter(isLive);
-  }
-
-  async #sample(bucket: string): Promise<readonly TableRow[]> {
-    let pages = 0;
-    for await (const { entries } of listPages(this.#ports.keys.engine, { bucket, prefix: '', isHere: true })) {
-      const records = entries.filter(({ contentType }) => isJsonType(contentType)).slice(0, SAMPLE_ROWS);
-      const rows = records.map(async ({ key }) => {
-        const [version] = await this.#versionsAt({ bucket, key });
-        return (version && rowOf(key, version)) ?? [];
-      });
-      pages += 1;
-      if (rows.length > 0 || pages === SAMPLE_PAGES) return (await Promise.all(rows)).flat();
-    }
-    return [];
-  }
+  return nameColumn(columns, (column) => candidates.has(column) && filled.has(column));
 }
 
-function cached<T>(cache: Map<string, T>, bucket: string, load: () => T): T {
-  const value = cache.get(bucket) ?? load();
-  cache.set(bucket, value);
-  return value;
+function rowsOf(key: string, text: string | undefined): readonly TableRow[] {
+  const row = text === undefined ? undefined : toTableRow({ key, text, context: '', siblings: 1 });
+  return row === undefined ? [] : [row];
 }
 
 function rowOf(key: string, version: ReadSibling): TableRow | undefined {
-  const text = jsonOf(version);
-  return text === undefined ? undefined : toTableRow({ key, text, context: '', siblings: 1 });
-}
-
-function holdsName(row: TableRow, { field, spec }: NameField): boolean {
-  return isNameOfRow(row.key, rowFieldValue(row, field), spec);
+  return rowsOf(key, jsonOf(version))[0];
 }
 
 /** Returns `undefined` if the column holds data that the name cannot stand for, such as a date. */
-function nameJson(key: string, before: unknown, spec: ColumnSpec | undefined): string | undefined {
+function nameJson(key: string, before: unknown, spec: ColumnSpec): string | undefined {
   const name = withSlashes(withoutSuffix(key));
   const isNumber = typeof before === 'number' && Number.isFinite(Number(name)) && String(Number(name)) === name;
   const value = isNumber ? Number(name) : name;
-  const fits = spec === undefined || spec.kind === 'number' || columnTypeOf(spec).fits(value);
-  return fits ? JSON.stringify(value) : undefined;
+  return spec.kind === 'number' || columnTypeOf(spec).fits(value) ? JSON.stringify(value) : undefined;
 }

@@ -8,6 +8,7 @@ import type { JobFolder } from '../../base/runtime/job.ts';
 import type { CarryPlan } from '../columns/carry.ts';
 import { FOLDER_MOVE_SCHEMA, type FolderMove } from '../folder-moves/entries.ts';
 import type { RelinkPlan } from '../links/links.ts';
+import { NAME_EDIT, type NameEdit } from './name-fields.ts';
 
 export interface JobStep {
   readonly from: KeyName;
@@ -21,6 +22,8 @@ export interface JobStep {
   readonly origin?: string;
   /** For a deletion that reverts an undeletion, the hashes of the versions that it may delete. */
   readonly restored?: readonly string[];
+  /** For the rename of an imported row, the change of its name column. */
+  readonly nameEdit?: NameEdit;
 }
 
 export interface BulkState extends JobProgress {
@@ -63,6 +66,7 @@ const steps = v.array(
     versions: texts,
     origin: v.exactOptional(v.string()),
     restored: texts,
+    nameEdit: v.exactOptional(NAME_EDIT),
   }),
 );
 const request = v.variant('kind', [

@@ -18,7 +18,14 @@ import { findMove } from './lookup/trail.ts';
 export { beforeRelinking, movesTo, wasFiled } from './lookup/earlier.ts';
 export { listParents } from './lookup/parents.ts';
 export { NO_TRACE, type Sighting, sightingOf } from './lookup/sightings.ts';
-export { keepTitle, movedTo, type Trail, loadHistoryTrail, type TrailVersion } from './lookup/trail.ts';
+export {
+  findRivalMoveTarget,
+  keepTitle,
+  movedTo,
+  type Trail,
+  loadHistoryTrail,
+  type TrailVersion,
+} from './lookup/trail.ts';
 export { NO_JOB } from './record/move-log.ts';
 export { type DerivedFrom, traceDerived } from './backups/derived.ts';
 export { locate, type Located, resolveRecordOrigin };

@@ -6,24 +6,43 @@ import { comparatorOf, sorted, type Ranked } from './ranking.ts';
 import { QuerySelection, type Caller } from './selection.ts';
 import type { RecordReader } from './table-sources.ts';
 
-/** Returns the keys of all matching records, in the view's order. @throws ApiError as a query does. */
+/** The JSON of a record's newest version, and that of its other versions. */
+export type RecordVersions = { readonly key: string; readonly json: string; readonly others: readonly string[] };
+
+interface ViewKeys {
+  /** The records whose newest version matches, in the view's order. */
+  readonly keys: readonly string[];
+  /** The records in conflict of which another version matches. */
+  readonly disputed: ReadonlySet<string>;
+}
+
+/** @throws ApiError as a query does. */
 export async function viewKeys(
   engine: Engine,
   bucket: string,
   criteria: Criteria,
-  reader: RecordReader,
+  reader: RecordReader & { readonly versions: () => AsyncIterable<RecordVersions | 'incomplete'> },
   caller: Caller,
-): Promise<readonly string[]> {
+): Promise<ViewKeys> {
   const selection = new QuerySelection(engine, bucket, criteria, reader, caller);
   let isWhole = true;
+  const older = new Set<ParsedRecord>();
+  const disputed = new Set<string>();
   async function* scan(): AsyncGenerator<readonly ParsedRecord[], void> {
-    for await (const record of reader.all(bucket))
+    for await (const record of reader.versions())
       if (record === 'incomplete') isWhole = false;
-      else yield [toParsedRecord({ key: record.key, text: record.json, context: '', siblings: 1 })];
+      else {
+        const parse = (text: string) => toParsedRecord({ key: record.key, text, context: '', siblings: 1 });
+        const others = record.others.map(parse);
+        for (const other of others) older.add(other);
+        yield [parse(record.json), ...others];
+      }
   }
   const rows: Ranked[] = [];
   for await (const matches of selection.matches(scan))
-    rows.push(...matches.map(({ key, positions }) => ({ key, positions })));
+    for (const { key, record, positions } of matches)
+      if (older.has(record)) disputed.add(key);
+      else rows.push({ key, positions });
   await selection.requireColumns(isWhole);
-  return (await sorted(rows, comparatorOf(criteria.orders))).map(({ key }) => key);
+  return { keys: (await sorted(rows, comparatorOf(criteria.orders))).map(({ key }) => key), disputed };
 }

@@ -25,7 +25,7 @@ import { criteriaOf } from '../../data/queries/criteria.ts';
 import type { Caller } from '../../data/queries/selection.ts';
 import { TableSources, type MayRead, type RecordReader } from '../../data/queries/table-sources.ts';
 import { isJsonFile } from '../../data/queries/row-reader.ts';
-import { viewKeys } from '../../data/queries/view-keys.ts';
+import { type RecordVersions, viewKeys } from '../../data/queries/view-keys.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { BASE_HEADING, ExportBases } from './changes/export-base.ts';
 import { ExportColumns } from './columns/export-columns.ts';
@@ -53,7 +53,10 @@ export interface ExportedTable {
   readonly rows: Rows;
   /** The number of keys that are not records, such as notes, files and lists. */
   readonly leftOut: number;
-  /** The keys of the records with several versions, one of which may be a deletion. The table has the newest value. */
+  /**
+   * The keys of the records with several versions, one of which may be a deletion. The table has the newest value. Includes
+   * records that another version would add to the view, and linked ones, as `bucket/key` if they are in another bucket.
+   */
   readonly inConflict: readonly string[];
   /** With `base`: the number of rows whose base could not be written. */
   readonly withoutBase: number;
@@ -100,6 +103,7 @@ export async function exportTable(
   let count = 0;
   const leftOut = new Set<string>();
   const inConflict: string[] = [];
+  const linkedConflicts = new Set<string>();
   let withoutBase = 0;
   let bytes = 0;
   const reach = openKeys(engine, { batched: true, fallback });
@@ -116,28 +120,52 @@ export async function exportTable(
     view === undefined ? {} : { view },
   );
   const { specs, fields: chosen } = criteria;
+  async function* recordsOf(
+    table: string,
+  ): AsyncGenerator<(RecordVersions & { hasConflict: boolean }) | 'incomplete', void> {
+    let unreachable = 0;
+    const onAway = (page: ListOutcome): void => {
+      away.note(page);
+      unreachable += page.partial.length;
+    };
+    for await (const { name, found } of everyNote(
+      engine,
+      { ...listing, bucket: table, onAway },
+      read,
+      undefined,
+      mayRead,
+    )) {
+      const live = await resolveLiveVersions(name, found);
+      const versions = live.filter(({ contentType }) => isJsonType(contentType));
+      const json = newestRecord(versions)?.json;
+      const others = versions.length > 1 ? versions.flatMap((one) => newestRecord([one])?.json ?? []) : [];
+      if (json !== undefined)
+        yield {
+          key: name.key,
+          json,
+          others: others.filter((other) => other !== json),
+          hasConflict: hasConflict(live, found),
+        };
+      else if (view !== undefined && table === bucket && found.siblings.some(isJsonFile)) leftOut.add(name.key);
+    }
+    if (unreachable > 0) yield 'incomplete';
+  }
+  const addLinkedConflict = (name: KeyName): void =>
+    void linkedConflicts.add(name.bucket === bucket ? name.key : `${name.bucket}/${name.key}`);
   const reader: RecordReader = {
     person: await readPersonResolver(engine),
-    one: async (name) => newestRecord(await resolveLiveVersions(name, await read(name)))?.json,
+    async one(name) {
+      const found = await read(name);
+      const live = await resolveLiveVersions(name, found);
+      const json = newestRecord(live)?.json;
+      if (json !== undefined && hasConflict(live, found)) addLinkedConflict(name);
+      return json;
+    },
     async *all(table) {
-      let unreachable = 0;
-      const onAway = (page: ListOutcome): void => {
-        away.note(page);
-        unreachable += page.partial.length;
-      };
-      for await (const { name, found } of everyNote(
-        engine,
-        { ...listing, bucket: table, onAway },
-        read,
-        undefined,
-        mayRead,
-      )) {
-        const versions = (await resolveLiveVersions(name, found)).filter(({ contentType }) => isJsonType(contentType));
-        const json = newestRecord(versions)?.json;
-        if (json !== undefined) yield { key: name.key, json };
-        else if (view !== undefined && table === bucket && found.siblings.some(isJsonFile)) leftOut.add(name.key);
+      for await (const record of recordsOf(table)) {
+        if (record !== 'incomplete' && record.hasConflict) addLinkedConflict({ bucket: table, key: record.key });
+        yield record;
       }
-      if (unreachable > 0) yield 'incomplete';
     },
   };
   const sources = new TableSources(engine, bucket, specs, reader, { mayRead });
@@ -170,7 +198,10 @@ export async function exportTable(
       ...cells,
     ];
   };
-  const keys = view === undefined ? only : await viewKeys(engine, bucket, criteria, reader, { me, mayRead });
+  const { keys, disputed } =
+    view === undefined
+      ? { keys: only, disputed: [] }
+      : await viewKeys(engine, bucket, criteria, { ...reader, versions: () => recordsOf(bucket) }, { me, mayRead });
   for await (const { key, name, found } of everyNote(
     engine,
     { ...listing, onListed: keyCells.addListed },
@@ -186,7 +217,7 @@ export async function exportTable(
       leftOut.add(key);
       continue;
     }
-    if (siblings.length > 1 || found.siblings.some(isDeletion)) inConflict.push(key);
+    if (hasConflict(siblings, found)) inConflict.push(key);
     bytes += siblings.reduce((sum, { value }) => sum + (value?.length ?? 0), 0);
     const { json, fields } = record;
     for (const field of fields.keys()) if (isUndeclared(field)) columns.add(field);
@@ -203,13 +234,17 @@ export async function exportTable(
       kinds: ['text', ...declared.shown.map(({ kind }) => kind)],
     },
     leftOut: leftOut.size,
-    inConflict,
+    inConflict: [...new Set([...inConflict, ...disputed, ...linkedConflicts])],
     withoutBase,
     ...(sources.hasLeftOut && { hasCellsLeftOut: true }),
     ...((keyCells.hasStoredNames || declared.hasStoredNames) && { hasStoredNames: true }),
     ...(away.isIncomplete && { isMaybeStale: true }),
     ...away.field,
   };
+}
+
+function hasConflict(live: ReadOutcome['siblings'], { siblings }: ReadOutcome): boolean {
+  return live.length > 1 || siblings.some(isDeletion);
 }
 
 function checkSize(rows: number, columns: number, bytes: number): void {

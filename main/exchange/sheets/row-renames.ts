@@ -7,7 +7,7 @@ import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
 import type { Job } from '../../base/runtime/job.ts';
 import { savedFile, savedValueOrUndefined } from '../../base/runtime/saved.ts';
 import { moveWithIds } from '../../data/bulk/key-steps.ts';
-import { NameFields } from '../../data/bulk/name-fields.ts';
+import { applyNameEdit, NAME_EDIT, type NamePorts, reversed, withNameEdits } from '../../data/bulk/name-fields.ts';
 import type { FolderMoves } from '../../data/folder-moves/folder-moves.ts';
 import type { Links } from '../../data/links/links.ts';
 import { relinkMoved } from '../../data/links/relink-moved.ts';
@@ -18,7 +18,13 @@ import { t } from '../../shared/messages/errors.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 
 const keyName = v.object({ bucket: v.string(), key: v.string() });
-const rename = v.object({ row: v.number(), origin: v.string(), from: keyName, to: keyName });
+const rename = v.object({
+  row: v.number(),
+  origin: v.string(),
+  from: keyName,
+  to: keyName,
+  nameEdit: v.exactOptional(NAME_EDIT),
+});
 const schema = v.object({ renames: v.pipe(v.array(rename), v.readonly()) });
 
 export type Rename = v.InferOutput<typeof rename>;
@@ -30,7 +36,7 @@ export interface Renamed {
   readonly areLinksComplete: boolean;
 }
 
-export interface RenamePorts {
+export interface RenamePorts extends Pick<NamePorts, 'rows'> {
   readonly engine: Engine;
   readonly moves: MovePorts;
   readonly links: Pick<Links, 'planRelink'>;
@@ -43,26 +49,30 @@ const fileOf = ({ files, folder }: RenamingJob) => savedFile(files, join(folder,
 export async function renameRows(ports: RenamePorts, job: RenamingJob, renames: readonly Rename[]): Promise<Renamed> {
   const file = fileOf(job);
   const saved = savedValueOrUndefined(await file.read())?.renames;
-  if (saved === undefined) await file.write({ renames });
-  return moveAll(ports, job, saved ?? renames);
+  const planned = saved ?? (await withNameEdits({ ...ports, ports: ports.moves }, renames));
+  if (saved === undefined) await file.write({ renames: planned });
+  return moveAll(ports, job, planned);
 }
 
 /** A record keeps its key if it was renamed again, or if its former title is taken. Can be repeated. */
 export async function undoRenames(ports: RenamePorts, job: RenamingJob): Promise<Renamed & { readonly count: number }> {
   const renames = savedValueOrUndefined(await fileOf(job).read())?.renames ?? [];
-  const reversed = renames.map((one) => ({ ...one, from: one.to, to: one.from }));
-  return { count: renames.length, ...(await moveAll(ports, job, reversed)) };
+  const reverts = renames.map((one) => ({ ...one, ...reversed(one) }));
+  return { count: renames.length, ...(await moveAll(ports, job, reverts)) };
 }
 
 async function moveAll(ports: RenamePorts, { signal }: RenamingJob, renames: readonly Rename[]): Promise<Renamed> {
   const moved: Rename[] = [];
   const failed: FailedRename[] = [];
-  const nameFields = new NameFields(ports.moves);
   await eachLimit(renames, UNSIZED_KEYS, async (one) => {
     if (signal.aborted) return;
     try {
-      await ports.moves.keys.inTurn([one.from, one.to], () => moveRecord(ports, nameFields, one));
+      const error = await ports.moves.keys.inTurn([one.from, one.to], async () => {
+        await moveRecord(ports, one);
+        return applyNameEdit(ports.moves, one.to, one.nameEdit);
+      });
       moved.push(one);
+      if (error !== undefined) failed.push({ ...one, error });
     } catch (error) {
       failed.push({ ...one, error });
     }
@@ -73,11 +83,7 @@ async function moveAll(ports: RenamePorts, { signal }: RenamingJob, renames: rea
   return { failed, areLinksComplete };
 }
 
-async function moveRecord(
-  { engine, moves: ports, folderMoves }: RenamePorts,
-  nameFields: NameFields,
-  { origin, from, to }: Rename,
-) {
+async function moveRecord({ engine, moves: ports, folderMoves }: RenamePorts, { origin, from, to }: Rename) {
   const isAt = async (name: Rename['from']): Promise<boolean> => {
     const found = await locate(ports, { ...name, origin });
     if (found.state === 'unknown' && found.isArriving) throw stillArriving();
@@ -88,7 +94,6 @@ async function moveRecord(
       {
         engine,
         ports,
-        nameFields,
         isUndo: false,
         isResumed: false,
         optionsFor: () => ({ inherit: (source) => folderMoves.renameMarks(from, to, source) }),
@@ -96,6 +101,5 @@ async function moveRecord(
       from,
       to,
     );
-  else if (await isAt(to)) await nameFields.rename(await nameFields.find(from, to), from, to, false);
-  else throw new ApiError('CHANGED_MEANWHILE', t.phrase('changedMeanwhile'));
+  else if (!(await isAt(to))) throw new ApiError('CHANGED_MEANWHILE', t.phrase('changedMeanwhile'));
 }

@@ -6,7 +6,7 @@ import type { Export } from '../../base/engine/open-transfers.ts';
 import { readSchema } from '../../data/columns/schemas.ts';
 import { readTitle } from '../../data/folders/titles.ts';
 import { readRows } from '../../data/records/record-rows.ts';
-import { titleOfRow } from '../../shared/meaning/rows.ts';
+import { titleOfRow, withoutSuffix } from '../../shared/meaning/rows.ts';
 import { toTableRow } from '../../shared/table/rows.ts';
 
 const NAMED_CONFLICTS_MAX = 10;
@@ -40,8 +40,12 @@ export function sheetExport(engine: Engine, { bucket, format, keys: only }: Shee
     const { withoutBase, inConflict } = table;
     const formulaRisks = format === 'csv' ? await countFormulaRisks(rows) : 0;
     const { columns } = await readSchema(engine, bucket);
-    const named = await readRows(engine, bucket, inConflict.slice(0, NAMED_CONFLICTS_MAX));
-    const titles = named.map((row) => titleOfRow(row.key, columns, toTableRow(row)?.values ?? {}));
+    const named = inConflict.slice(0, NAMED_CONFLICTS_MAX);
+    const own = await readRows(engine, bucket, named);
+    const titles = named.map((key) => {
+      const row = own.find((one) => one.key === key);
+      return row === undefined ? withoutSuffix(key) : titleOfRow(key, columns, toTableRow(row)?.values ?? {});
+    });
     warnings = {
       ...((away !== undefined || isMaybeStale === true) && { maybeStale: true, ...(away && { away }) }),
       ...(withoutBase > 0 && { withoutBase }),

@@ -88,6 +88,8 @@ export default {
     moveIntoItself: 'Ein Ordner lässt sich nicht in sich selbst verschieben.',
     folderEmpty: 'Dieser Ordner ist leer.',
     changedMeanwhile: 'Das Element wurde inzwischen geändert oder verschoben.',
+    formerNameKept:
+      'Die Zeile wurde umbenannt, aber „{ $field }“ enthält noch den alten Namen. Bearbeiten Sie diese Zelle.',
     noEarlierVersion: 'Für dieses Element ist keine frühere Version verfügbar.',
     laterRegisters: 'Eine neuere Version von Ringleaf hat dies geändert. Aktualisieren Sie dieses Gerät.',
     jobInputLost: 'Die Daten für diesen Vorgang liegen nicht mehr auf diesem Gerät.',

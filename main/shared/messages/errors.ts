@@ -81,6 +81,7 @@ export const t = translator('memberErrors', {
   moveIntoItself: 'A folder can’t be moved into itself.',
   folderEmpty: 'This folder is empty.',
   changedMeanwhile: 'This item has since been changed or moved.',
+  formerNameKept: 'The row was renamed, but “{ $field }” still has the former name. Edit that cell.',
   noEarlierVersion: 'No earlier version of this item is available.',
   laterRegisters: 'This was changed in a newer version of Ringleaf. Update Ringleaf on this device.',
   jobInputLost: 'The data for this job is no longer on this device.',

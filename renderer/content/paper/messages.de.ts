@@ -5,6 +5,8 @@ export default {
   paper: {
     conflict: 'Konflikt',
     unresolved: 'Ungelöster Konflikt. Alle { $count } Versionen sind abgebildet, die Unterschiede sind umrahmt.',
+    unresolvedFile:
+      'Ungelöster Konflikt. Diese Datei hat { $count } Versionen. Lösen Sie den Konflikt, um sie zu drucken.',
     version: 'Version { $number } von { $count }, von { $author }',
     deletion: 'Diese Version löscht das Element.',
     unprintable: 'Diese Version ist eine Datei, die hier nicht angezeigt werden kann.',

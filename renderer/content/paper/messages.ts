@@ -3,6 +3,7 @@ import { translator } from '../../../main/shared/i18n/translator.ts';
 export const t = translator('paper', {
   conflict: 'Conflict',
   unresolved: 'Unresolved conflict. All { $count } versions are shown, and their differences are outlined.',
+  unresolvedFile: 'Unresolved conflict. This file has { $count } versions. Resolve the conflict to print it.',
   version: 'Version { $number } of { $count }, by { $author }',
   deletion: 'This version deletes the item.',
   unprintable: 'This version is a file that can’t be shown here.',

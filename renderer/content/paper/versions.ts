@@ -41,7 +41,8 @@ export function versionSections(
     return element('section', heading, ...body);
   });
   markDifferences(sections.filter((_, at) => versions[at]?.text !== undefined));
-  return [conflictMark(t('unresolved', { count })), ...sections];
+  const hasFile = versions.some(({ sibling, text }) => text === undefined && !sibling.deleted);
+  return [conflictMark(t(hasFile ? 'unresolvedFile' : 'unresolved', { count })), ...sections];
 }
 
 export function conflictMark(text: string): HTMLElement {

@@ -14,6 +14,7 @@
   import EditorHeader from './EditorHeader.svelte';
   import EntryBody from './EntryBody.svelte';
   import InvalidJsonDialog from './InvalidJsonDialog.svelte';
+  import PrintedFileVersions from './PrintedFileVersions.svelte';
   import TitleField from './title/TitleField.svelte';
   import Later from '../../ui/Lazy.svelte';
   import Unanswered from '../../context/LoadingState.svelte';
@@ -218,7 +219,7 @@
         <EntryBody bind:this={body} {entry} />
       {/if}
     </div>
-    {#if entry.binary}<Comments {entry} isDocked />{/if}
+    {#if entry.binary}<Comments {entry} isDocked /><PrintedFileVersions {entry} />{/if}
   {/if}
 </section>
 <InvalidJsonDialog {entry} />

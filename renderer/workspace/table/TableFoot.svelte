@@ -23,6 +23,11 @@
   const app = getApp();
 
   const isFiltered = $derived(table.shown.length < table.rows.length);
+
+  /** Includes a row in conflict that passes the filter only in another version, so that the export asks about it. */
+  function exportedKeys(): string[] {
+    return [...new Set([...table.shown, ...table.withVersions().versions.lines].map(({ key }) => key))];
+  }
 </script>
 
 <footer class="inline small-print">
@@ -33,15 +38,7 @@
     {#if table.isLoose && table.shown.length > 0}· {t('similarShown')}{/if}
   </p>
   {#if isFiltered && !hasChosen && table.shown.length > 0 && !app.isPhone}
-    <Button
-      variant="ghost"
-      data-testid="save-shown"
-      onclick={() =>
-        app.overlays.showExport(
-          'xlsx',
-          table.shown.map(({ key }) => key),
-        )}
-    >
+    <Button variant="ghost" data-testid="save-shown" onclick={() => app.overlays.showExport('xlsx', exportedKeys())}>
       <Table2 />{t('exportShown')}
     </Button>
   {/if}

@@ -32,6 +32,7 @@
   import { viewActions } from './views/view-actions.ts';
   import ViewBar from './views/ViewBar.svelte';
   import ViewNameDialog from './views/ViewNameDialog.svelte';
+  import { shownNameFields } from '../../content/columns/shown-name-fields.ts';
   import { getUploads } from '../../content/files/uploads.svelte.ts';
   import { t } from './messages.ts';
   import { folderName, visibleFolder } from '../../client/folder-names.ts';
@@ -64,6 +65,12 @@
   );
   onDestroy(() => session.leave(app));
   const { table, selection: mark, saving, editing } = session;
+  $effect(() => {
+    const [name, field] = [table.bucket, table.importedNameField];
+    if (field === undefined) return;
+    untrack(() => shownNameFields.set(name, field));
+    return () => shownNameFields.delete(name);
+  });
   const typing = untrack(() => new TableTyping(app, bucket));
   onDestroy(() => typing.close());
   const columns = setColumnCommands(new ColumnCommands(session, (notice) => records.report(notice)));

@@ -377,6 +377,11 @@ export class RecordTable {
     return this.#columns.nameField ?? t('name');
   }
 
+  /** The field of the table's `nameColumn`. */
+  get importedNameField(): string | undefined {
+    return this.#columns.importedNameField;
+  }
+
   /** The column that the first one shows instead of the keys. It is not among `columns`. */
   get titleColumn(): Column | undefined {
     const { title } = this.#columns;

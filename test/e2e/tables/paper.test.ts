@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
-import { answered } from '../../cluster/harness/team-steps.ts';
+import { answered, writeToAll } from '../../cluster/harness/team-steps.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { pathOf, writeApart, writeInTurn } from '../harness/apart.ts';
 import { assertAccessible, close, goTo, runCommand } from '../harness/browser.ts';
@@ -39,6 +39,9 @@ const stage = setStage(2, async () => {
     writeApart(stage.members, { bucket: 'Notes', key, contentType, base: text(50), versions: [text(55), text(58)] });
   await texts('Offer.md', 'text/markdown', (price) => `# Offer\n\nOak costs ${price} euros.\n\nThanks.\n`);
   await texts('prices.csv', 'text/csv', (price) => `wood,price\noak,${price}\nash,40\n`);
+  const large = (price: number): string => `wood,price,note\noak,${price},${'x'.repeat(1024 * 1024)}\n`;
+  const seen = await upload(0, large(50));
+  for (const [at, price] of [55, 58].entries()) await upload(at, large(price), seen);
   const report = '![[Offer]]\n\n![Orders](view:Orders/)\n';
   await writeInTurn(stage.members, {
     bucket: 'Notes',
@@ -52,6 +55,13 @@ async function put(path: string, body: unknown): Promise<void> {
   const request = { headers: { 'content-type': JSON_TYPE }, body: JSON.stringify(body) };
   const answer = await answered(() => stage.member().ask('PUT', path, request));
   assert.equal(answer.status, 200, answer.text);
+}
+
+/** Stores a version of a CSV file that is too large to be a text, and returns its context. */
+async function upload(member: number, body: string, seen?: string): Promise<string> {
+  const headers = { 'content-type': 'text/csv', 'x-causal-context': seen };
+  const written = await writeToAll(stage.member(member), pathOf('Notes', 'large.csv'), { headers, body });
+  return String(written.headers['x-causal-context']);
 }
 
 /** Waits until the elements of the printed sheet that match `selector` have these texts, in any order. */
@@ -127,6 +137,10 @@ test('a printed note, CSV file, row or embed shows each version, and marks the d
   await assertPrinted(page, '[data-version]', ['Version N of 2, by Anna Berg', 'Version N of 2, by Ben Ito']);
   await goTo(page, '#/keys/Notes/prices.csv');
   await assertPrinted(page, '[data-differs]', ['oak,55', 'oak,58']);
+  await goTo(page, '#/keys/Notes/large.csv');
+  await assertPrinted(page, '[data-conflict-mark]', [
+    'Unresolved conflict. This file has 2 versions. Resolve the conflict to print it.',
+  ]);
   await goTo(page, '#/keys/Orders/Shelf');
   await assertPrinted(page, '[data-differs]', ['135', '270', '160', '320']);
   await goTo(page, '#/keys/Orders/Stool');
@@ -223,7 +237,15 @@ test('typing on a cell keeps every key, and on a name it renames the row', TIMEO
 
   await goTo(ben.page, '#/keys/Tools/Axe');
   await ben.page.locator('[data-testid=column-field][data-field=Place]').waitFor();
-  assert.equal(await ben.page.locator('[data-testid=column-field][data-field=Article]').count(), 0);
+  const article = ben.page.locator('[data-testid=column-field][data-field=Article]');
+  await article.waitFor({ state: 'detached' });
+  for (const name of ['Clamp', 'Vice']) {
+    const request = { headers: { 'content-type': JSON_TYPE }, body: JSON.stringify({ set: { Article: name } }) };
+    const answer = await answered(() => stage.member(1).ask('PATCH', pathOf('Tools', 'Vice'), request));
+    assert.ok(answer.status < 300, answer.text);
+    // The page shows the column as long as the grid does.
+    await article.waitFor({ state: name === 'Vice' ? 'detached' : 'visible' });
+  }
   await ben.page.getByTestId('title').click();
   await ben.page.locator('textarea.page-title').fill('Hatchet');
   await ben.page.keyboard.press('Enter');

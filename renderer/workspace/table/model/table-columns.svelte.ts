@@ -16,6 +16,7 @@ import { columnKind, KIND_SAMPLE_ROWS, titledColumn, undeclaredColumn } from '..
 import { t } from '../messages.ts';
 import { computedTextOf, declaredColumn } from '../../../../main/shared/table/declared-columns.ts';
 import { NAME_COLUMN, repeatsNames, type TableRow } from '../../../../main/shared/table/rows.ts';
+import { isImportedColumn, nameColumn } from '../../../../main/shared/table/name-column.ts';
 import type { ViewSettings } from '../../../context/view-settings.ts';
 import type { ComputedCells } from './computed-cells.svelte.ts';
 import { titleColumn } from '../../../../main/shared/columns/roles.ts';
@@ -42,8 +43,15 @@ export class TableColumns {
   /** The columns that a view has chosen, in order. */
   fields = $state.raw<readonly string[] | null>(null);
 
+  /** The field of the imported column that is shown as the names, and that a rename changes. */
+  readonly importedNameField = $derived.by(() => {
+    const observed = new Set(this.#observed.map(({ name }) => name));
+    return nameColumn(this.#schema.columns, ({ field }) => observed.has(field) && !this.#useful.has(field))?.field;
+  });
   /** The field that repeats the records' names, such as "Inventory no.". */
-  readonly nameField = $derived(this.#observed.find(({ name }) => !this.#useful.has(name))?.name);
+  readonly nameField = $derived(
+    this.importedNameField ?? this.#observed.find(({ name }) => !this.#useful.has(name))?.name,
+  );
   /** The column that the first one shows instead of the keys. */
   readonly title = $derived.by(() => titleColumn(this.#schema.columns));
   readonly #unsized = $derived.by(() => this.#build());
@@ -84,7 +92,7 @@ export class TableColumns {
    * @param all All rows, after the change.
    */
   observeChanged(rows: readonly TableRow[], all: readonly TableRow[]): void {
-    const { nameField = this.#differing } = this;
+    const nameField = this.#differing ?? this.nameField;
     // A row is sampled while it is still blank, so a formula may yield its first number only now.
     const formulas = this.all.filter(({ spec, isNumeric }) => spec?.kind === 'formula' && !isNumeric);
     const numeric = rows.find((row) => formulas.some(({ valueOf }) => typeof valueOf(row) === 'number'));
@@ -143,7 +151,11 @@ export class TableColumns {
       .map((column) => undeclaredColumn(column, column.name || nameLabel));
     const declared = [...specs.values()]
       .filter(({ field, deleted }) => deleted !== true && field !== body)
-      .filter(({ field }) => field === title?.field || this.#useful.has(field) || !observed.has(field))
+      .filter((spec) =>
+        title === undefined && isImportedColumn(spec)
+          ? spec.field !== this.importedNameField
+          : spec.field === title?.field || this.#useful.has(spec.field) || !observed.has(spec.field),
+      )
       .map((spec) => this.#declared(spec, observed.get(spec.field)));
     const widthPx = declared.find(({ name }) => name === title?.field)?.widthPx ?? 0;
     const names = title === undefined ? first : { ...titledColumn(title), widthPx };

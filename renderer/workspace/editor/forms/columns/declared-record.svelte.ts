@@ -2,7 +2,6 @@
 import { untrack } from 'svelte';
 import type { compileFormulas } from '../../../../../main/shared/formula/formulas.ts';
 import { titleCell } from '../../../../../main/shared/meaning/rows.ts';
-import { titleColumn } from '../../../../../main/shared/columns/roles.ts';
 import { isNameOfRow } from '../../../../../main/shared/table/rows.ts';
 import type { ColumnSpec } from '../../../../../main/contract/index.ts';
 import { bodyFieldOf } from '../../../../../main/shared/merge/body-field.ts';
@@ -12,6 +11,7 @@ import { titleFieldOf } from '../../page/title-field.ts';
 import type { App } from '../../../../context/app.svelte.ts';
 import { FolderSchema } from '../../../../content/columns/folder-schema.svelte.ts';
 import { LinkedRecords } from '../../../../content/columns/linked-records.svelte.ts';
+import { shownNameFields } from '../../../../content/columns/shown-name-fields.ts';
 import { today } from '../../../../content/forms/today.ts';
 import type { Entry } from '../../entry/entry.svelte.ts';
 import { CountChanges } from './count-changes.ts';
@@ -39,11 +39,14 @@ export class DeclaredRecord {
   );
 
   readonly #shownTitle = $derived.by(() => titleFieldOf(this.columns, this.entry.text)?.spec.field);
-  /** The first column, if it only repeats the key. It is never hidden while the user types the key into it. */
-  readonly #nameField = $derived.by(() =>
-    this.#openedWithName && this.#repeatsKey() ? this.columns[0]?.field : undefined,
+  /** The field that the open table shows as the names. It is never hidden while the user types the key into it. */
+  readonly #nameField = $derived.by(() => {
+    const field = shownNameFields.get(this.schema.bucket);
+    return this.#openedWithName.some((one) => one.field === field && this.#repeatsKey(one)) ? field : undefined;
+  });
+  readonly #openedWithName = $derived.by(() =>
+    this.columns.filter((one) => one.kind === 'text' && untrack(() => this.#repeatsKey(one))),
   );
-  readonly #openedWithName = $derived.by(() => (void this.columns, untrack(() => this.#repeatsKey())));
   readonly #shownBody = $derived.by(() => this.body && this.bodyField);
   readonly #app: App;
   #compile = $state.raw<typeof compileFormulas>();
@@ -80,10 +83,8 @@ export class DeclaredRecord {
     return valueView(result ?? null, this.#formulas?.shown(spec) ?? spec, this.links);
   }
 
-  #repeatsKey(): boolean {
-    const [first] = this.columns;
-    if (first?.kind !== 'text' || titleColumn(this.columns) !== undefined) return false;
-    return isNameOfRow(this.entry.key, this.#values?.[first.field], first);
+  #repeatsKey(column: ColumnSpec): boolean {
+    return isNameOfRow(this.entry.key, this.#values?.[column.field], column);
   }
 
   close(): void {
