@@ -233,7 +233,7 @@ async function startJobs(scope: Scope, parts: WithRecords, backups: BackupSource
   const movePorts = { ...device, engine, portsOf, links };
   const forwarder = await Forwarder.open(scope, { ...movePorts, search, moves: folderMoves, level });
   const propertyPorts = { switches, quotas: files.folders };
-  const bulk = await startBulk(scope, { ...movePorts, jobs, folderMoves, forwarder, ...propertyPorts });
+  const bulk = await startBulk(scope, { ...movePorts, jobs, rows, folderMoves, forwarder, ...propertyPorts });
   const expiry = { ...device, engine, links };
   const undoPorts = { engine: withLocalCopies, files, links, log: scope.log };
   const tableChanges = await jobs.open(tableChangeKind(undoPorts));
