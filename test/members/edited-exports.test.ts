@@ -226,26 +226,41 @@ test('a new title is a conflict if a teammate has renamed the record', TIMEOUT, 
 test('an answer covers only the values that the preview has shown', TIMEOUT, async (t) => {
   const { ada, csv, asProgram } = await setUp(t);
   const file = edited(edited(csv, 'Bolt', 'Stock', '90'), 'Nut', 'Price', '2');
-  const { conflicts = [] } = await importCsv(ada, file, { dryRun: true, onConflict: 'keep' });
-  const answeredCells = conflicts.map(({ row, column, fingerprint = '' }) => ({ row, column, fingerprint }));
+  const { fingerprints: answered = assert.fail() } = await importCsv(ada, file, { dryRun: true, onConflict: 'keep' });
   await takeOut(ada, 'Bolt', 1);
   await setField(ada, 'Nut', 'price', 3);
   for (const onConflict of ['keep', 'overwrite'] as const) {
-    const { failures } = await asProgram(file, { onConflict, answeredCells, withPhrases: true });
+    const { failures } = await asProgram(file, { onConflict, answered, withPhrases: true });
     assert.partialDeepStrictEqual(failures, [{ row: 2 }, { row: 3, phrase: { id: 'changedInPreview' } }]);
   }
   assert.deepEqual(await stock(ada), ['Bolt 69 1', 'Nut 49 3']);
 });
 
 // @tier ci
-test('a row’s imports are remembered for the time of an undo, and the last ten beyond it', TIMEOUT, async (t) => {
+test('no import of an export is forgotten', TIMEOUT, async (t) => {
   const { team, ada, csv } = await setUp(t);
-  const run = (price: number) => importCsv(ada, edited(csv, 'Nut', 'Price', `${price}`), { onConflict: 'overwrite' });
-  for (let price = 2; price < 15; price += 1) await run(price);
+  const bens = edited(csv, 'Nut', 'Price', '2');
+  await importCsv(ada, bens);
+  await setField(ada, 'Nut', 'price', 1);
+  const run = (n: number) => importCsv(ada, edited(csv, 'Nut', 'Stock', `${n}`), { onConflict: 'overwrite' });
+  for (let n = 1; n < 13; n += 1) await run(n);
   team.clock.jump(8 * DAY_MS);
   await team.pass(10_000);
-  await run(15);
-  assert.deepEqual([(await run(5)).kept, (await run(4)).conflicted], [1, 1]);
+  await run(13);
+  await importCsv(ada, bens);
+  assert.deepEqual(await stock(ada), ['Bolt 70 1', 'Nut 13 1']);
+});
+
+// @tier ci
+test('copies keep each other’s cells with another key column, and in another folder', TIMEOUT, async (t) => {
+  const { ada, csv, asProgram } = await setUp(t);
+  await asProgram(edited(csv, 'Nut', 'Price', '2'));
+  assert.equal((await asProgram(csv.replace(/^[^,]*/, 'Part'), { keyColumn: 'Part', dryRun: true })).kept, 1);
+  await ada.call('beginBucket', { bucket: 'store' });
+  await ada.call('setColumns', { bucket: 'store', columns: COLUMNS });
+  for (const key of ['Bolt', 'Nut']) await ada.call('move', { from: { bucket, key }, to: { bucket: 'store', key } });
+  await importCsv(ada, csv, { bucket: 'store', overwrites: true });
+  assert.deepEqual(await stock(ada, 'store'), ['Bolt 85 1', 'Nut 50 2']);
 });
 
 for (const isTitled of [false, true])

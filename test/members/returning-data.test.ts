@@ -151,7 +151,7 @@ test('links find a row that an import of release 0.4 made a new record, but no r
   for (const key of ['Bolt', 'Pin']) await put(key, '{"n":2}');
   await importCsv('key,n\nBolt,2\nNut,2\nPin,2');
   const pages = new BasePages(ada.member.dispatch.engine());
-  for (const page of await team.run(pages.ofBucket(bucket, 'exported-sheet'))) {
+  for (const page of (await team.run(pages.ofGroup({ bucket, source: 'exported-sheet' }))).pages) {
     const { revives: _, ...value } = page.value;
     await team.run(pages.write({ ...page, value }));
   }

@@ -47,6 +47,8 @@ export interface CellConflict extends SheetCell {
   readonly after: string;
   /** The row has no base, so it is unknown which side has changed. */
   readonly hasNoBase?: true;
+  /** Too few devices are online to check what earlier imports have written to the record. */
+  readonly isUnverified?: true;
   /** @internal See `PreviewedCell`. HTTP responses omit it. */
   readonly fingerprint?: string;
 }
@@ -142,6 +144,8 @@ export interface SheetReport extends SheetSource, ExpiryWarnings {
   readonly conflicted?: number;
   /** The first 500 of these cells. Absent if there are none. */
   readonly conflicts?: readonly CellConflict[];
+  /** @internal In the window's preview: the joined fingerprints of the conflicts, including the unlisted ones. */
+  readonly fingerprints?: string;
   /**
    * The number of cells that are as exported or as imported earlier, while the latest import of the same export wrote
    * another value. The records keep their values. Absent if 0.

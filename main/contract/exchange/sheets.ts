@@ -16,7 +16,7 @@ export interface SheetCalls {
    * - `key`: the column that names the records.
    * - `overwrites`: also overwrite values that changed after the file was saved.
    * - `onConflict`: decides the cells that changed in the file and in the table. `exceptCells` get the other choice.
-   * - `answeredCells`: limits `onConflict` to these conflicts. An undecided conflict fails its row.
+   * - `answered`: a preview's `fingerprints`, to which `onConflict` is limited. An undecided conflict fails its row.
    * - `tickedCells`: the `keptCells` of the report that are written. `overwrites` does not cover them.
    * - `respelled`: match a row named `7` to the record `007`, or add it. By default it fails.
    * - `headings`: whether the table has a heading row.
@@ -36,7 +36,7 @@ export interface SheetCalls {
     readonly overwrites?: boolean;
     readonly onConflict?: ConflictChoice;
     readonly exceptCells?: readonly SheetCell[];
-    readonly answeredCells?: readonly PreviewedCell[];
+    readonly answered?: string;
     readonly tickedCells?: readonly PreviewedCell[];
     readonly respelled?: boolean;
     readonly headings?: boolean;

@@ -2,6 +2,7 @@
  * Stores the bases of imports in `.ringleaf-imports`, one page for each group of keys:
  *
  *     BUCKET-HASH/SOURCE/JOB/PAGE-HASH    {version: 1, bucket, rank, at, revives?, bases, undone?}
+ *     edits/EXPORT/JOB/PAGE-HASH          the same, with only the cells that were written (`export-edits.ts`)
  *     moves/ID                            a copy of a folder's move (`folder-moves/entries.ts`), for backups
  *
  * A key's base is the one in the page with the highest rank. A page is written once and then only loses bases, so
@@ -20,6 +21,8 @@ import { hashOfParts } from '../../base/formats/versions.ts';
 export type Source = 'files' | 'exported-files' | 'sheet' | 'exported-sheet';
 /** Spreadsheets that carry the bases of an export have their own pages too. */
 export type PageSource = Source | `based-${Source}`;
+/** The pages that an import reads together. */
+type PageGroup = { readonly bucket: string; readonly source: PageSource } | { readonly exportId: string };
 
 const FORMAT = 1;
 /** A page ends with the base that passes this size. Together they fit into a value. */
@@ -37,8 +40,6 @@ const BASE = v.object({
   fields: v.exactOptional(v.string()),
   /** The hash of the value that an import last wrote to a field, or none, where `fields` does not end with that. */
   written: v.exactOptional(v.string()),
-  /** The cells that this import wrote, in the format of `fields`, if the row came from an export with a base. */
-  edits: v.exactOptional(v.object({ exportId: v.string(), fields: v.string() })),
 });
 const PAGE = v.object({
   version: v.literal(FORMAT),
@@ -75,12 +76,12 @@ export class BasePages {
     return isSetUp(this.#engine, IMPORTS_BUCKET);
   }
 
-  /** Lowest rank first. */
-  async ofBucket(bucket: string, source: PageSource): Promise<readonly Page[]> {
-    const pages = this.exist
-      ? await readAll(this.#engine, IMPORTS_BUCKET, PAGE, { prefix: prefixOf(bucket, source) })
-      : [];
-    return pages.toSorted(({ value: a }, { value: b }) => a.rank - b.rank || a.at - b.at);
+  /** Lowest rank first. `isComplete` is false if too few devices have replied. */
+  async ofGroup(group: PageGroup): Promise<{ readonly pages: readonly Page[]; readonly isComplete: boolean }> {
+    let isComplete = true;
+    const options = { prefix: prefixOf(group), onIncomplete: (): void => void (isComplete = false) };
+    const pages = this.exist ? await readAll(this.#engine, IMPORTS_BUCKET, PAGE, options) : [];
+    return { pages: pages.toSorted(({ value: a }, { value: b }) => a.rank - b.rank || a.at - b.at), isComplete };
   }
 
   /** The pages of spreadsheets whose keys pass `isWanted`, oldest first. */
@@ -95,7 +96,7 @@ export class BasePages {
   }
 
   async add(
-    { bucket, source, job, rank }: { bucket: string; source: PageSource; job: string; rank: number },
+    { bucket, group, job, rank }: { bucket: string; group: PageGroup; job: string; rank: number },
     all: readonly Base[],
   ): Promise<void> {
     await setUp(this.#engine, IMPORTS_BUCKET);
@@ -106,7 +107,7 @@ export class BasePages {
       bases.push(base);
       bytes += Buffer.byteLength(JSON.stringify(base));
       if (bytes < PAGE_BYTES && base !== all.at(-1)) continue;
-      const key = `${prefixOf(bucket, source)}${job}/${hashOfParts(String(rank), base.key)}`;
+      const key = `${prefixOf(group)}${job}/${hashOfParts(String(rank), base.key)}`;
       await this.write({ key, context: '', value: { ...facts, bases: bases.splice(0) } });
       bytes = 0;
     }
@@ -120,8 +121,15 @@ export class BasePages {
   }
 }
 
-function prefixOf(bucket: string, source: PageSource): string {
-  return `${hashOfParts(bucket)}/${source}/`;
+function prefixOf(group: PageGroup): string {
+  return 'exportId' in group ? `edits/${group.exportId}/` : `${hashOfParts(group.bucket)}/${group.source}/`;
+}
+
+interface ReadOptions {
+  readonly prefix?: string;
+  readonly only?: (key: string) => boolean;
+  /** Called if a key may be missing because devices are offline. */
+  readonly onIncomplete?: () => void;
 }
 
 /** Reads the keys that begin with `prefix` and pass `only` from the reachable devices. Skips other formats. */
@@ -129,7 +137,7 @@ export async function readAll<T>(
   engine: Engine,
   bucket: string,
   schema: v.GenericSchema<unknown, T>,
-  { prefix = '', only = () => true }: { readonly prefix?: string; readonly only?: (key: string) => boolean } = {},
+  { prefix = '', only = () => true, onIncomplete }: ReadOptions = {},
 ): Promise<readonly Stored<T>[]> {
   const keys = openKeys(engine, { batched: true });
   const all: Stored<T>[] = [];
@@ -139,10 +147,14 @@ export async function readAll<T>(
     withDeleted: false,
     acceptsStale: true,
     requiresAllOwners: false,
+    onAway({ partial, isMaybeStale = false }) {
+      if (partial.length > 0 || isMaybeStale) onIncomplete?.();
+    },
     only: ({ key }) => only(key),
     read: (key) => keys.read({ bucket, key }),
   });
   for await (const { key, found } of walk) {
+    if (found.context === '') onIncomplete?.();
     const value = parseJsonOrNull(schema, Buffer.from(found.siblings[0]?.value ?? []).toString());
     if (value !== null) all.push({ key, context: found.context, value });
   }

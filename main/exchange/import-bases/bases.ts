@@ -24,12 +24,15 @@ import { planRevival, type Revival } from '../../data/moves/deleted/revive.ts';
 import { contextOf, hashOfParts, isLive } from '../../base/formats/versions.ts';
 import { hashOfVersion, type WriteEntry } from '../../data/undo/journal.ts';
 import { revertJournal, type UndoOptions, type UndoPorts } from '../../data/undo/revert.ts';
-import { groupBy } from '../../shared/group-by.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
 import { type Base, BasePages, type Page, type PageSource, readAll, type Source } from './base-pages.ts';
+import { type Edits, ExportEdits } from './export-edits.ts';
 import { type ExportedRecord, knownMoves, locateByValue, locateExported } from './exported-records.ts';
 
-export type Hashes = Pick<Base, 'files' | 'fields' | 'written' | 'edits'>;
+export interface Hashes extends Pick<Base, 'files' | 'fields' | 'written'> {
+  /** The cells that the import wrote, in the format of `fields`, if the row has the base of an export. */
+  readonly edits?: { readonly exportId: string; readonly fields: string };
+}
 
 export interface BaseWriter {
   readonly job: string;
@@ -88,16 +91,13 @@ interface BucketBases {
   readonly pages: readonly Page[];
   readonly bases: Map<string, Base>;
   readonly undone: Map<string, Base>;
-  /** The bases that have `edits`, by origin, oldest first. Later bases do not hide them. */
-  readonly edited: ReadonlyMap<string, readonly Base[]>;
+  readonly isComplete: boolean;
   readonly unsaved: Base[];
   rank: number;
 }
 
 /** A folder that was moved into itself gives a key endlessly many former names. */
 const FORMER_NAMES_MAX = 64;
-/** The number of a record's `edits` that outlast the time for an undo. */
-const EDITS_MAX = 10;
 
 export class ImportBases {
   readonly #engine: Engine;
@@ -105,6 +105,7 @@ export class ImportBases {
   readonly #ports: MovePorts;
   readonly #ids: Ids;
   readonly #pages: BasePages;
+  readonly #edits: ExportEdits;
   readonly #buckets = new Map<string, Promise<BucketBases>>();
   /** The `keyId` of the file that revives a record, by that of the record's key. */
   readonly #returning = new Map<string, string>();
@@ -117,6 +118,7 @@ export class ImportBases {
     this.#ports = movePortsOf(openKeys(engine, { batched: true, fallback: options.fallback }));
     this.#ids = new Ids(engine);
     this.#pages = new BasePages(engine);
+    this.#edits = new ExportEdits(this.#pages);
   }
 
   /** An export names records by the keys that they had when it was made. */
@@ -144,10 +146,13 @@ export class ImportBases {
     return base?.origin === origin ? base : undefined;
   }
 
-  /** The cells that each import of an export has written to a record, oldest first. */
-  async editsOf(bucket: string, origin: string, exportId: string): Promise<readonly string[]> {
-    const bases = (await this.#loadCachedBases(bucket)).edited.get(origin) ?? [];
-    return bases.flatMap(({ edits }) => (edits?.exportId === exportId ? edits.fields : []));
+  /** False if devices that are offline may have further bases. */
+  async areCompleteIn(bucket: string): Promise<boolean> {
+    return (await this.#loadCachedBases(bucket)).isComplete;
+  }
+
+  editsOf(exportId: string, origin: string): Promise<Edits> {
+    return this.#edits.of(exportId, origin);
   }
 
   /** Whether a bucket was imported into, and all its records have moved away or were deleted since. */
@@ -305,10 +310,11 @@ export class ImportBases {
     if (origin === undefined) return;
     const { bases, unsaved } = await this.#loadCachedBases(name.bucket);
     const known = bases.get(name.key);
-    const hashes = await hashesOf(known?.origin === origin ? known : {}, origin);
-    const isSame = isDeepStrictEqual(known, { ...known, origin, ...hashes }) && known?.written === hashes.written;
-    if (isSame && hashes.edits === undefined) return;
-    const base = { key: name.key, origin, ...(!isSameKey(name, record) && { movedTo: { bucket, key } }), ...hashes };
+    const { edits, ...hashes } = await hashesOf(known?.origin === origin ? known : {}, origin);
+    const row = { key: name.key, origin, ...(!isSameKey(name, record) && { movedTo: { bucket, key } }) };
+    if (edits !== undefined) this.#edits.add(edits.exportId, name.bucket, { ...row, fields: edits.fields });
+    if (isDeepStrictEqual(known, { ...known, origin, ...hashes }) && known?.written === hashes.written) return;
+    const base = { ...row, ...hashes };
     bases.set(name.key, base);
     unsaved.push(base);
   }
@@ -333,28 +339,26 @@ export class ImportBases {
   /** Call this after each group of keys, before the job counts them as done. */
   async save(): Promise<void> {
     const [source, { writer }] = [this.#pageSource, this.#options];
+    if (writer === undefined) return;
+    await this.#edits.save(writer.job);
     for (const [bucket, loading] of this.#buckets) {
       const known = await loading;
-      if (writer === undefined || known.unsaved.length === 0) continue;
+      if (known.unsaved.length === 0) continue;
       if (known.rank === known.pages.at(-1)?.value.rank) await this.#prune(known.pages);
       known.rank += 1;
-      await this.#pages.add({ bucket, source, job: writer.job, rank: known.rank }, known.unsaved.splice(0));
+      await this.#pages.add(
+        { bucket, group: { bucket, source }, job: writer.job, rank: known.rank },
+        known.unsaved.splice(0),
+      );
     }
   }
 
   /** Drops the bases that no undo can bring back, from the pages where they are at least half. */
   async #prune(pages: readonly Page[]): Promise<void> {
     const replaced = new Set<string>();
-    const editCounts = new Map<string, number>();
-    const isRecentEdit = ({ origin, edits }: Base): boolean => {
-      if (edits === undefined) return false;
-      const count = (editCounts.get(origin) ?? 0) + 1;
-      editCounts.set(origin, count);
-      return count <= EDITS_MAX;
-    };
     for (const page of pages.toReversed()) {
       const { bases, undone = [], at } = page.value;
-      const needed = bases.filter((base) => isRecentEdit(base) || !replaced.has(base.key));
+      const needed = bases.filter(({ key }) => !replaced.has(key));
       const value = { ...page.value, undone: undone.filter(({ key }) => !replaced.has(key)) };
       if (2 * (needed.length + value.undone.length) <= bases.length + undone.length)
         await this.#pages.write({ ...page, value }, needed);
@@ -403,18 +407,18 @@ export class ImportBases {
 
   async #load(bucket: string): Promise<BucketBases> {
     const { source, isBased } = this.#options;
-    const pages = this.#existIn(bucket) ? await this.#pages.ofBucket(bucket, this.#pageSource) : [];
+    const { pages, isComplete } = this.#existIn(bucket)
+      ? await this.#pages.ofGroup({ bucket, source: this.#pageSource })
+      : { pages: [], isComplete: true };
     // The imports of other spreadsheets still lead to records that have moved.
-    const all = isBased === true ? [...(await this.#pages.ofBucket(bucket, source)), ...pages] : pages;
+    const all = isBased === true ? [...(await this.#pages.ofGroup({ bucket, source })).pages, ...pages] : pages;
     const bases = new Map(all.flatMap(({ value }) => value.bases.map((base) => [base.key, base])));
-    const withEdits = pages.flatMap(({ value }) => value.bases.filter(({ edits }) => edits !== undefined));
-    const edited = groupBy(withEdits, ({ origin }) => origin);
     const undone = new Map<string, Base>();
     for (const { value } of all) {
       for (const { key } of value.bases) undone.delete(key);
       for (const base of value.undone ?? []) undone.set(base.key, base);
     }
-    return { pages, bases, undone, edited, unsaved: [], rank: pages.at(-1)?.value.rank ?? 0 };
+    return { pages, bases, undone, isComplete, unsaved: [], rank: pages.at(-1)?.value.rank ?? 0 };
   }
 }
 

@@ -33,8 +33,6 @@ interface SinceImport {
   readonly isIntact: boolean;
   /** That value was this cell's, which is now read differently. */
   readonly isReread: boolean;
-  /** An import wrote a value other than an empty one. */
-  readonly wasFilled: boolean;
 }
 
 export class ImportedRow {
@@ -66,7 +64,7 @@ export class ImportedRow {
       const [hashes, hash] = [entryOf(fields, column), entryOf(written, column) ?? ''];
       const [isRepeated, isIntact] = [this.#isUnchanged(column, hashes), hash === fieldHash(stored(column))];
       const isReread = isRepeated && isIntact && hashes?.endsWith(hash) === true;
-      return { isRepeated, isIntact, isReread, wasFilled: hash !== '' && hash !== EMPTY };
+      return { isRepeated, isIntact, isReread };
     };
   }
 
@@ -87,7 +85,9 @@ export class ImportedRow {
       const [id, texts] = [idOf(column), [...new Set([cellToText(cell), importedText(cell, column)])]];
       const [hashes, stored] = [texts.map(fieldHash).join(''), is(column)];
       fields.set(id, hashes);
-      if (before !== undefined && was(column) === stored) written.set(id, entryOf(written, column) ?? '');
+      // The first import of an empty cell has nothing to write, and later ones may fill its field all the same.
+      const initial = stored === '' && hashes === EMPTY ? EMPTY : '';
+      if (before !== undefined && was(column) === stored) written.set(id, entryOf(written, column) ?? initial);
       else {
         written.set(id, stored === texts.at(-1) ? hashes.slice(-HASH_CHARS) : fieldHash(stored));
         edits.set(fieldIdOf(column), hashes);

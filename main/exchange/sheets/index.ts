@@ -155,6 +155,7 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
     droppedUnits: new DroppedUnits(keyed.rows, folder, displayed.warnings, steps?.resumed),
     bucket,
     keyFields: folder.keyFields,
+    knownFields: new Set([...(folder.fields ?? []), ...folder.declared.map(({ field }) => field)]),
     rowIds: table.ids,
     ...asExport,
     fileBases: exported,

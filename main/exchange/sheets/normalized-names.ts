@@ -49,18 +49,18 @@ export async function normalizedNames(
   const named = new Set(rows.map((row) => (typeof row.key === 'string' ? row.key : nameIn(row))));
   const existing = new Set<string>();
   const others = new Map<string, string[]>();
-  /** The keys that no row names, by the row that has their base. */
+  /** The keys that no row names, by the row that has their base. Their records may be deleted or renamed. */
   const unnamedByRow = new Map<number, string>();
   for await (const page of listIndexPages(engine, {
     bucket,
-    withDeleted: false,
+    withDeleted: exported !== undefined,
     acceptsStale,
     requiresAllOwners: false,
   }))
-    for (const { key } of page) {
-      existing.add(key);
+    for (const { key, live } of page) {
+      if (live > 0) existing.add(key);
       if (named.has(key)) continue;
-      for (const reading of readingsOfText(key)) addTo(others, reading, key);
+      for (const reading of live > 0 ? readingsOfText(key) : []) addTo(others, reading, key);
       const row = exported?.rowOfKey({ bucket, key });
       if (row !== undefined) unnamedByRow.set(row, key);
     }

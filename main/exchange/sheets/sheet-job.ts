@@ -15,6 +15,7 @@ import type { RowCache } from '../../data/records/row-cache.ts';
 import type { UndoPorts } from '../../data/undo/revert.ts';
 import { cellToText } from '../../shared/fields/cell.ts';
 import { STORED_KINDS } from '../../shared/fields/column-types.ts';
+import { splitFingerprints } from '../../shared/fingerprints.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { t as sheetText } from '../../shared/messages/sheets.ts';
 import { undoImport } from '../import-bases/bases.ts';
@@ -233,8 +234,13 @@ async function runImport(
   job.report(withDetails({ report }));
 }
 
-function importOf({ isHereEnough = false, columns = [], ...options }: SheetState['request']): SheetImport {
-  return { ...options, fallback: isHereEnough, choices: new Map(columns.map(({ name, ...choice }) => [name, choice])) };
+function importOf({ isHereEnough = false, columns = [], answered, ...options }: SheetState['request']): SheetImport {
+  return {
+    ...options,
+    fallback: isHereEnough,
+    choices: new Map(columns.map(({ name, ...choice }) => [name, choice])),
+    answered: answered === undefined ? undefined : splitFingerprints(answered),
+  };
 }
 
 function examplesIn(rows: readonly TableRow[], index: number): readonly string[] {

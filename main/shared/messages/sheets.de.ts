@@ -132,6 +132,8 @@ export default {
       'Konflikt in „{ $column }“: Die Datei enthält „{ $cell }“, die Tabelle „{ $stored }“. Verwenden Sie onConflict oder --on-conflict mit keep oder overwrite.',
     noBase:
       '„{ $column }“ enthält in der Tabelle „{ $stored }“, und die Datei zeigt nicht, dass „{ $cell }“ neuer ist. Verwenden Sie onConflict oder --on-conflict mit keep oder overwrite. Um importierte Werte zu aktualisieren, nennen Sie die Schlüsselspalte mit key oder --key. Mit asNew=true oder --as-new fügen Sie die Zeilen hinzu. Einen Export zum Bearbeiten erstellen Sie mit base=true oder --base.',
+    cellUnverified:
+      '„{ $column }“ enthält in der Tabelle „{ $stored }“, und zu wenige Geräte sind online, um zu prüfen, ob „{ $cell }“ neuer ist. Versuchen Sie es später erneut, oder verwenden Sie onConflict oder --on-conflict mit keep oder overwrite.',
     notImportedValue:
       '„{ $column }“ enthält in der Tabelle „{ $stored }“, was neuer sein kann als „{ $cell }“ in der Datei. Verwenden Sie onConflict oder --on-conflict mit keep oder overwrite.',
     changedInPreview:

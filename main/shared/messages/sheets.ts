@@ -112,6 +112,8 @@ export const t = translator('sheets', {
     '"{ $column }" has a conflict: the file has "{ $cell }", and the table has "{ $stored }". Use onConflict or --on-conflict with keep or overwrite.',
   noBase:
     '"{ $column }" has "{ $stored }" in the table, and the file doesn’t show that "{ $cell }" is newer. Use onConflict or --on-conflict with keep or overwrite. To update imported values, name the key column with key or --key. To add the rows, use asNew=true or --as-new. To edit an export, make it with base=true or --base.',
+  cellUnverified:
+    '"{ $column }" has "{ $stored }" in the table, and too few devices are online to check whether "{ $cell }" is newer. Try again later, or use onConflict or --on-conflict with keep or overwrite.',
   notImportedValue:
     '"{ $column }" has "{ $stored }" in the table, which may be newer than "{ $cell }" in the file. Use onConflict or --on-conflict with keep or overwrite.',
   changedInPreview:

@@ -11,6 +11,10 @@
 
   const id = $props.id();
   const { onConflict, exceptCells = [] } = $derived(sheet.answers);
+  const question = $derived.by(() => {
+    if (conflicts.some(({ hasNoBase }) => hasNoBase)) return 'cellsWithoutBase';
+    return conflicts.some(({ isUnverified }) => isUnverified) ? 'cellsUnverified' : 'cellConflicts';
+  });
   const isSame = (a: SheetCell, b: SheetCell): boolean => a.row === b.row && a.column === b.column;
 
   function choiceFor(cell: CellConflict): typeof onConflict {
@@ -39,7 +43,7 @@
 {/snippet}
 
 <SheetQuestion
-  text={t(conflicts.some(({ hasNoBase }) => hasNoBase) ? 'cellsWithoutBase' : 'cellConflicts', { count })}
+  text={t(question, { count })}
   options={[
     ['keep', t('keepTableValues')],
     ['overwrite', t('useFileValues')],

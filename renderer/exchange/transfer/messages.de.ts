@@ -204,6 +204,10 @@ export default {
        [one] 1 Wert der Datei steht im Konflikt mit der Tabelle. Welche Version soll gelten?
       *[other] { $count } Werte der Datei stehen im Konflikt mit der Tabelle. Welche Versionen sollen gelten?
     }`,
+    cellsUnverified: `{ $count ->
+       [one] 1 Wert weicht von der Tabelle ab. Zu wenige Geräte sind online, um zu prüfen, welcher neuer ist. Welche Version soll gelten?
+      *[other] { $count } Werte weichen von der Tabelle ab. Zu wenige Geräte sind online, um zu prüfen, welche neuer sind. Welche Versionen sollen gelten?
+    }`,
     cellsWithoutBase: `{ $count ->
        [one] 1 Wert weicht von der Tabelle ab. Die Datei zeigt nicht, ob er bearbeitet wurde oder veraltet ist. Welche Version soll gelten?
       *[other] { $count } Werte weichen von der Tabelle ab. Die Datei zeigt nicht, welche bearbeitet wurden und welche veraltet sind. Welche Versionen sollen gelten?

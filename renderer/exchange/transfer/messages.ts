@@ -201,6 +201,10 @@ export const t = translator('transfer', {
      [one] 1 value in the file conflicts with the table. Which version do you want?
     *[other] { $count } values in the file conflict with the table. Which versions do you want?
   }`,
+  cellsUnverified: `{ $count ->
+     [one] 1 value differs from the table. Too few devices are online to check which is newer. Which version do you want?
+    *[other] { $count } values differ from the table. Too few devices are online to check which are newer. Which versions do you want?
+  }`,
   cellsWithoutBase: `{ $count ->
      [one] 1 value differs from the table. The file doesn’t show whether it was edited or is out of date. Which version do you want?
     *[other] { $count } values differ from the table. The file doesn’t show which were edited and which are out of date. Which versions do you want?

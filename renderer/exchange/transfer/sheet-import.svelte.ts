@@ -24,6 +24,7 @@ import { CallError, displayMessageOf } from '../../client/client.ts';
 import type { FollowJob } from '../../client/follow-job.ts';
 import { validateName } from '../../client/key-name.ts';
 import { STORED_KINDS } from '../../../main/shared/fields/column-types.ts';
+import { splitFingerprints } from '../../../main/shared/fingerprints.ts';
 import { t } from './messages.ts';
 import { bucketOfTyped, folderName } from '../../client/folder-names.ts';
 import { hasExpiry } from './has-expiry.ts';
@@ -38,17 +39,10 @@ type Answers = Pick<
   'asNew' | 'overwrites' | 'onConflict' | 'exceptCells' | 'tickedCells' | 'respelled' | 'totalRow' | 'quotedRows'
 >;
 
-/** The conflicts that the preview listed when the user answered, and the number of all. */
-interface Answered {
-  readonly cells: readonly PreviewedCell[];
-  readonly count: number;
-}
-
 const PIECE_BYTES = 512 * 1024;
 /** The largest file that the member accepts. */
 const TEXT_BYTES_MAX = 32 * 1024 * 1024;
 
-const NO_CONFLICTS: Answered = { cells: [], count: 0 };
 /** The preview shows these warnings as questions. */
 const QUESTION_CODES: ReadonlySet<string> = new Set(['TOTAL_ROW', 'QUOTED_ROW']);
 /** The failures of rows that may mean several records. */
@@ -84,7 +78,9 @@ export class SheetImport {
   key = $state('');
   /** The user's answers to the preview's questions. */
   answers = $state.raw<Answers>({});
-  #answered = $state.raw(NO_CONFLICTS);
+  /** The preview's `fingerprints` when the user answered. */
+  #answered = $state('');
+  readonly #answeredSet = $derived(splitFingerprints(this.#answered));
   /** The sheets of the workbook that have a value; empty for a text file. */
   sheets = $state.raw<readonly string[]>([]);
   /** The sheet that was read. */
@@ -132,10 +128,9 @@ export class SheetImport {
     this.preview?.failures.some(({ phrase }) => AMBIGUOUS_ROW_PHRASES.has(phrase?.id)) === true,
   );
   /** Some conflicts have appeared or changed since the user answered. */
-  readonly hasNewConflicts = $derived.by(() => {
-    const { conflicts = [], conflicted = 0 } = this.preview ?? {};
-    return conflicted > this.#answered.count || conflicts.some((cell) => !this.isAnswered(cell));
-  });
+  readonly hasNewConflicts = $derived(
+    [...splitFingerprints(this.preview?.fingerprints ?? '')].some((one) => !this.#answeredSet.has(one)),
+  );
   /** The import waits until the user has decided the cells that are ambiguous or conflict with the table. */
   readonly hasOpenQuestions = $derived.by(() => {
     const { respelled, ambiguous = [] } = this.preview ?? {};
@@ -176,7 +171,7 @@ export class SheetImport {
     this.rows = 0;
     this.charsets = [];
     this.answers = {};
-    this.#answered = NO_CONFLICTS;
+    this.#answered = '';
     this.#isSeparatorChosen = false;
     this.#source = {};
     this.sheets = [];
@@ -214,13 +209,12 @@ export class SheetImport {
 
   /** Decides the conflicts of the current preview, and no others. */
   async answerConflicts(onConflict: ConflictChoice, exceptCells: readonly SheetCell[] = []): Promise<void> {
-    const { conflicts = [], conflicted: count = 0 } = this.preview ?? {};
-    this.#answered = { cells: conflicts.map(toPreviewedCell), count };
+    this.#answered = this.preview?.fingerprints ?? '';
     await this.answer({ onConflict, exceptCells });
   }
 
-  isAnswered(cell: CellConflict): boolean {
-    return this.#answered.cells.some((one) => isSameShown(one, cell));
+  isAnswered({ fingerprint = '' }: CellConflict): boolean {
+    return this.#answeredSet.has(fingerprint);
   }
 
   async tick(cell: CellConflict, isTicked: boolean): Promise<void> {
@@ -258,7 +252,7 @@ export class SheetImport {
   async #chooseSource(source: Source): Promise<void> {
     this.#source = source;
     this.answers = { ...this.answers, exceptCells: [], tickedCells: [] };
-    this.#answered = NO_CONFLICTS;
+    this.#answered = '';
     this.key = '';
     this.choices = new Map();
     this.columnAnswers = new Map();
@@ -363,8 +357,7 @@ export class SheetImport {
       // Until the user has answered, the preview counts only the values without a conflict.
       ...(dryRun && { onConflict: 'keep', respelled: true }),
       ...this.answers,
-      // An answer about more conflicts than the preview lists covers the unlisted ones too.
-      ...(!dryRun && this.#answered.count === this.#answered.cells.length && { answeredCells: this.#answered.cells }),
+      ...(!dryRun && { answered: this.#answered }),
       ...(this.#isSeparatorChosen && { separator: this.separator }),
       ...this.#source,
       ...key,

@@ -53,7 +53,8 @@ export const SHEET_ROW_OPERATIONS: Readonly<Record<string, Operation>> = {
       const [heading = '', row = ''] = (await exportRow(person, place)).split('\r\n');
       if (row === '') skip();
       const title = `S${person.now.step}`;
-      await importCsv(person, `${heading}\n${row.replace(/^[^,]*/, title)}\n`, { bucket });
+      // The import asks about a title field if too few devices are online.
+      await importCsv(person, `${heading}\n${row.replace(/^[^,]*/, title)}\n`, { bucket, onConflict: 'overwrite' });
       await person.review(() => undefined, {
         places: (one) => (one === thing ? [`${bucket}/${retitledRow(key, title)}`] : undefined),
       });

@@ -15,13 +15,15 @@
  *     otherwise                                  never filled           written
  *                                                as an import wrote     written if the key column is named
  *                                                any other              a conflict
+ *
+ * If the earlier imports are not all known, only a field that was never filled is written.
  */
-import { type Cell, isEmpty } from '../../../shared/fields/cell.ts';
+import type { Cell } from '../../../shared/fields/cell.ts';
 import { groupBy } from '../../../shared/group-by.ts';
 import { type Period, reversedByMerge } from '../../../shared/merge/periods.ts';
 import type { Hashes } from '../../import-bases/bases.ts';
 import type { FieldHashes } from '../../import-bases/field-hashes.ts';
-import { type ImportedRow, storedTexts } from '../imported-row.ts';
+import type { ImportedRow } from '../imported-row.ts';
 import { changedRecord, differingColumns, valueForColumn } from '../record-row.ts';
 import { isFormulaError } from '../sheet.ts';
 import type { Column } from '../table.ts';
@@ -40,6 +42,10 @@ interface Pair {
   readonly exported: RowBase | undefined;
   /** The cells that each import of that export has written to the record, oldest first. */
   readonly edits: readonly FieldHashes[];
+  /** The columns in which the record has never had a value. */
+  readonly unfilled: readonly Column[];
+  /** `base` or `edits` may lack an import, because devices are offline. */
+  readonly isUnverified: boolean;
 }
 
 interface Options {
@@ -72,15 +78,15 @@ export function compareRow(pair: Pair, { keepsLater, keyColumn, periods }: Optio
 }
 
 function compareWithLastImport(pair: Pair, differing: readonly Column[], hasNamedKey: boolean): Comparison {
-  const { before, imported, base = {} } = pair;
-  const [since, stored] = [imported.sinceImport(base, before), storedTexts(before)];
+  const { before, imported, base = {}, unfilled, isUnverified } = pair;
+  const since = imported.sinceImport(base, before);
   const outdated: Column[] = [];
   const conflicts: Column[] = [];
   for (const column of differing) {
-    const { isRepeated, isIntact, isReread, wasFilled } = since(column);
-    const isUnfilled = !wasFilled && isEmpty(stored(column));
+    const { isRepeated, isIntact, isReread } = since(column);
+    const isUpdate = !isUnverified && (isReread || (hasNamedKey && isIntact));
     if (isRepeated && !isReread) outdated.push(column);
-    else if (!isRepeated && !isUnfilled && !(hasNamedKey && isIntact)) conflicts.push(column);
+    else if (!isUpdate && !unfilled.includes(column)) conflicts.push(column);
   }
   return { ...ALL_WRITTEN, outdated, conflicts };
 }
@@ -91,14 +97,15 @@ function compareWithBase(
   exported: RowBase,
   periods: readonly Period[],
 ): Comparison {
-  const { before, cells, imported, edits } = pair;
+  const { before, cells, imported, edits, unfilled, isUnverified } = pair;
   const resultOf = (column: Column): keyof Comparison | 'written' => {
     const cell = cells[column.index];
     const [isUnedited, isChanged] = [exported.isUnedited(column, cell), exported.isChangedIn(before, column)];
     if (isUnedited && !isChanged) return 'respelled';
     const matches = imported.matchesEdits(edits, column);
     if (isUnedited || matches.includes(true)) return matches.at(-1) === false ? 'superseded' : 'outdated';
-    return matches.length > 0 || isChanged || exported.mayBeMisread(column, cell) ? 'conflicts' : 'written';
+    const mayBeImported = matches.length > 0 || (isUnverified && !unfilled.includes(column));
+    return mayBeImported || isChanged || exported.mayBeMisread(column, cell) ? 'conflicts' : 'written';
   };
   const results = groupBy(differing, resultOf);
   const columnsOf = (result: keyof Comparison | 'written'): readonly Column[] => results.get(result) ?? [];

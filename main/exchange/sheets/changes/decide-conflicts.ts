@@ -26,8 +26,8 @@ export interface ConflictOptions {
   readonly onConflict?: ConflictChoice | undefined;
   /** The conflicts that get the opposite of `onConflict`. */
   readonly exceptCells?: readonly SheetCell[] | undefined;
-  /** The conflicts that `onConflict` decides. By default it decides all. */
-  readonly answeredCells?: readonly PreviewedCell[] | undefined;
+  /** The fingerprints of the conflicts that `onConflict` decides. By default it decides all. */
+  readonly answered?: ReadonlySet<string> | undefined;
   /** The superseded cells that are written. By default all are if `keepsLater` is `false`, and otherwise none. */
   readonly tickedCells?: readonly PreviewedCell[] | undefined;
 }
@@ -48,6 +48,8 @@ interface Subject {
   /** The record's JSON. */
   readonly before: string;
   readonly hasBase: boolean;
+  /** See `compare-row.ts`. */
+  readonly isUnverified: boolean;
   readonly columns: readonly Column[];
   /** See `checkRename`. */
   readonly title: CellConflict | undefined;
@@ -125,14 +127,14 @@ export function checkRename(
 
 /** `undefined` if nobody has decided the conflict. */
 function choiceFor(cell: CellConflict, options: ConflictOptions): ConflictChoice | undefined {
-  const { onConflict, exceptCells, answeredCells } = options;
-  if (onConflict === undefined || (answeredCells !== undefined && !isShown(cell, answeredCells))) return undefined;
+  const { onConflict, exceptCells, answered } = options;
+  if (onConflict === undefined || answered?.has(cell.fingerprint ?? '') === false) return undefined;
   return isAmong(cell, exceptCells) === (onConflict === 'keep') ? 'overwrite' : 'keep';
 }
 
 function describeCells(
   columns: readonly Column[],
-  { row: { number: row, cells: written }, key, before, hasBase }: Subject,
+  { row: { number: row, cells: written }, key, before, hasBase, isUnverified }: Subject,
   { declared, links, withPhrases }: Context,
 ): Promise<readonly CellConflict[]> {
   const title = truncateCellText(titleOfRow(key, declared, valuesOf(before)));
@@ -145,8 +147,9 @@ function describeCells(
       title,
       ...(await describeCell({ before, written }, column, (text) => links.resolveLinkTitle(text))),
       ...(!hasBase && { hasNoBase: true as const }),
+      ...(isUnverified && { isUnverified }),
       ...(withPhrases === true && {
-        fingerprint: fieldHash(JSON.stringify([key, stored(column), cellToText(written[column.index])])),
+        fingerprint: fieldHash(JSON.stringify([key, column.name, stored(column), cellToText(written[column.index])])),
       }),
     })),
   );
@@ -161,9 +164,11 @@ function isShown({ row, column, fingerprint }: CellConflict, shown: readonly Pre
   return shown.some((one) => one.row === row && one.column === column && one.fingerprint === fingerprint);
 }
 
-function explain({ column, before: stored, after: cell, hasNoBase }: CellConflict, context: Context): Phrase {
+function explain(conflict: CellConflict, context: Context): Phrase {
+  const { column, before: stored, after: cell, hasNoBase, isUnverified } = conflict;
   const values = { column, stored, cell };
   if (context.withPhrases === true) return t.phrase('changedInPreview', values);
+  if (isUnverified === true) return t.phrase('cellUnverified', values);
   if (hasNoBase !== true) return t.phrase('cellConflict', values);
   return t.phrase(context.keyColumn === undefined ? 'noBase' : 'notImportedValue', values);
 }

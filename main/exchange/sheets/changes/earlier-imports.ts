@@ -1,15 +1,15 @@
 /** Reads from a record's history what imports have written, if its row has no base (`import-bases/bases.ts`). */
 import type { HistoryOutcome, ReadSibling } from '../../../../p2p/index.ts';
-import { writeKind } from '../../../../p2p/write-id.ts';
+import { isByMember, writeKind } from '../../../../p2p/write-id.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import type { Keys } from '../../../base/engine/keys.ts';
 import { encodeValue } from '../../../base/formats/values.ts';
 import { isCreation } from '../../../data/moves/identity.ts';
 import { isFollowedIn, type MovePorts } from '../../../data/moves/ports.ts';
-import type { Cell } from '../../../shared/fields/cell.ts';
+import { type Cell, isEmpty } from '../../../shared/fields/cell.ts';
 import type { Hashes } from '../../import-bases/bases.ts';
 import { hashesOfTexts, storedTexts } from '../imported-row.ts';
-import { matchesRecord } from '../record-row.ts';
+import { fieldNamesOf, matchesRecord } from '../record-row.ts';
 import type { Column } from '../table.ts';
 
 /**
@@ -38,6 +38,32 @@ export async function inferBase(
     if (introducing !== undefined && isImported(introducing.one)) texts.set(column, text);
   }
   return hashesOfTexts(texts);
+}
+
+/** Whether nobody has changed the record since its creation. A move's copy begins a key, but not a record. */
+export function isFirstVersion(name: KeyName, version: ReadSibling): boolean {
+  return isCreation(name, version) && !isByMember(version);
+}
+
+/**
+ * The columns in which the record has never had a value. A history may have lost the value of a field that was cleared,
+ * so it counts only for columns that are new to the table.
+ * @param known The fields that the table had before the import.
+ */
+export async function findUnfilled(
+  { keys }: MovePorts,
+  name: KeyName,
+  version: ReadSibling,
+  { columns, known }: { readonly columns: readonly Column[]; readonly known: ReadonlySet<string> },
+): Promise<readonly Column[]> {
+  const isFirst = isFirstVersion(name, version);
+  const candidates = columns.filter((column) => isFirst || !fieldNamesOf(column).some((field) => known.has(field)));
+  const emptyIn = (some: readonly Column[], one: ReadSibling): readonly Column[] => {
+    const stored = some.length === 0 ? undefined : storedTexts(textOf(one));
+    return some.filter((column) => isEmpty(stored?.(column)));
+  };
+  const empty = emptyIn(candidates, version);
+  return isFirst || empty.length === 0 ? empty : (await keys.history(name)).versions.reduce(emptyIn, empty);
 }
 
 /** Whether the row equals an earlier version of a deleted record. */

@@ -83,7 +83,8 @@ async function fill(bucket: string, keys = KEYS, value: unknown = { count: 1 }):
 
 async function importCsv(bucket: string, count: number, options: Partial<SheetImport> = {}): Promise<number> {
   const file = Buffer.from(['key,count', ...KEYS.map((key) => `${key},${count}`)].join('\n'));
-  return (await importSheet(engine, file, { bucket, contentType: 'text/csv', dryRun: false, ...options })).written;
+  const request = { bucket, contentType: 'text/csv', dryRun: false, onConflict: 'overwrite' } as const;
+  return (await importSheet(engine, file, { ...request, ...options })).written;
 }
 
 async function finished(started: Promise<{ readonly id: string }>): Promise<string> {

@@ -134,6 +134,15 @@ test('a base proves a reformatted key, even if another record has that spelling'
   }
 });
 
+test('a base proves the reformatted key of a deleted record, which stays deleted', async () => {
+  const bucket = await stock('007');
+  const [heading = [], row = []] = (await exportTable(bucket.engine, 'b', { base: true })).rows;
+  await bucket.put('007', undefined);
+  const file = [heading, ['7', '7', ...row.slice(2)]].map((cells) => cells.map(cellToText).join());
+  const { written, later } = await take(bucket, file);
+  assert.deepEqual([written, later, bucket.keys], [0, 1, ['007']]);
+});
+
 test('a row with its own record, or two candidates, is not rematched', async () => {
   const options = { findsRespelled: true };
   const own = await stock('7', '007', '1.1');

@@ -29,9 +29,12 @@ function apiOf(engine: Engine): Api {
 
 const member = await loneMember();
 
-function importInto(folder: string) {
+function importInto(folder: string, beforeImport?: () => Promise<unknown>) {
   const api = {
-    openSheetImport: (params: Params<'openSheetImport'>) => member.call('openSheetImport', params),
+    async openSheetImport(params: Params<'openSheetImport'>) {
+      if (!params.dryRun) await beforeImport?.();
+      return member.call('openSheetImport', params);
+    },
     localExpiry: async (name: Params<'localExpiry'>) => name,
     findFolder: (params: Params<'findFolder'>) => member.call('findFolder', params),
     claimFolder: (params: Params<'claimFolder'>) => member.call('claimFolder', params),
@@ -138,6 +141,28 @@ test('an import into a folder that was not previewed stops before it replaces va
   await sheet.answerConflicts('overwrite');
   await sheet.importNow();
   assert.deepEqual(await recordsIn('parts'), { 1: { Qty: 1, Part: 'Switch' } });
+});
+
+// @tier ci
+test('an answer about unlisted conflicts covers no value that has changed since', async () => {
+  const fields = Array.from({ length: 51 }, (_, at) => `f${at}`);
+  const rows = Array.from({ length: 10 }, (_, at) => `row${at}`);
+  const fileOf = (value: string): File =>
+    new File([[['Part', ...fields], ...rows.map((row) => [row, ...fields.map(() => value)])].join('\n')], 'a.csv');
+  const change = (to: string) =>
+    member.call('patch', { bucket: 'wide', key: 'row9', fields: [{ field: 'f50', to: `"${to}"` }] });
+  let beforeImport = (): Promise<unknown> => Promise.resolve();
+  const sheet = importInto('wide', () => beforeImport());
+  await sheet.check(fileOf('old'));
+  await sheet.importNow();
+  await sheet.check(fileOf('new'));
+  await sheet.answerConflicts('overwrite');
+  await change('during the preview');
+  assert.equal(await sheet.importNow(), null);
+  await sheet.answerConflicts('overwrite');
+  beforeImport = () => change('after the preview');
+  await sheet.importNow();
+  assert.partialDeepStrictEqual(sheet.report, { written: 9, failures: [{ row: 11, code: 'KEY_EXISTS' }] });
 });
 
 test('a reformatted name is a question', async () => {
