@@ -27,7 +27,7 @@ export interface WorkbookChange {
     | 'sheet-renamed';
   /** The sheet's name, the row's first text and the column's heading, as far as they exist. */
   readonly path: readonly string[];
-  /** Such as `C7`, `7` or `C`. Empty for a whole sheet, and if the place no longer exists. */
+  /** Such as `C7`, `7`, `C` or an array formula's `C2:C4`. Empty for a whole sheet, and if the place no longer exists. */
   readonly address: string;
   readonly before: CellContent;
   readonly edits: readonly WorkbookEdit[];

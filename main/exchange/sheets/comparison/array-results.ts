@@ -11,7 +11,7 @@ interface Filled {
 
 export interface StoredCell extends SheetCell {
   /** The size of the range that the cell's formula fills. */
-  readonly matrix?: { readonly rows: number; readonly columns: number } | undefined;
+  readonly matrix?: { readonly rows: number; readonly columns: number; readonly isDynamic?: boolean } | undefined;
 }
 
 /** Moves each result from the sheet's cells to the `results` of its formula. The cells must be in the order of rows. */
@@ -26,7 +26,8 @@ export function withArrayResults(stored: readonly StoredCell[]): readonly SheetC
       const range = { column, endColumn: column + matrix.columns, endRow: row + matrix.rows, results: [] };
       const first = countBefore(column);
       ranges.splice(first, countBefore(range.endColumn) - first, range);
-      cells.push({ ...cell, results: range.results });
+      const size = { row: matrix.rows, column: matrix.columns };
+      cells.push({ ...cell, results: range.results, ...(matrix.isDynamic !== true && { size }) });
       continue;
     }
     const range = formula === undefined ? ranges[countBefore(column + 1) - 1] : undefined;

@@ -5,7 +5,7 @@
 import type { CellContent } from '../../../contract/index.ts';
 import type { CombinedLayout, NewLine } from './combined-layout.ts';
 import type { CombinedSheet, CombinedView, Source } from './combined-view.ts';
-import { isSameValue, meaningOf, type SheetCell } from './meaning.ts';
+import { isResized, isSameValue, meaningOf, type SheetCell } from './meaning.ts';
 import { uniqueColumns, type ChangedSheet } from './new-lines.ts';
 import { areasOf, movedSpan, replaceAreas, type Area, type Axis, type Span } from './references.ts';
 import { ACROSS, AXES } from './sheet-cells.ts';
@@ -53,7 +53,8 @@ function* mergedFormula(
     const edits = [target, ...others].flatMap((pair) => {
       const to = counterpartOf(pair, from);
       const now = to && pair.after.cell(to);
-      const edited = editedEnds(view.versions[pair.version] ?? [], pair, pair.before.cell(from), now);
+      const old = pair.before.cell(from);
+      const edited = isResized(old, now) ? undefined : editedEnds(view.versions[pair.version] ?? [], pair, old, now);
       return to === undefined ? [] : { pair, now, edited };
     });
     if (!hasMoved && edits.every(({ edited }) => edited?.length === 0)) return;

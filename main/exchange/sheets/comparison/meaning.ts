@@ -8,6 +8,8 @@ export interface SheetCell extends Readonly<Record<Axis, number>> {
   readonly formula: string | undefined;
   /** The other cells that an array formula fills. They are not among the cells of their sheet. */
   readonly results?: readonly SheetCell[];
+  /** The size of the range in which an array formula was entered. A dynamic array has none. */
+  readonly size?: Readonly<Record<Axis, number>>;
 }
 
 /** Spreadsheets calculate with this precision, but store further digits that differ between programs. */
@@ -24,6 +26,15 @@ const skeletons = new WeakMap<SheetCell, string>();
 
 export function isTyped({ formula }: SheetCell): boolean {
   return formula === undefined;
+}
+
+/** Whether a formula was entered again in another range. A dynamic array grows and shrinks without an edit. */
+export function isResized(old: SheetCell | undefined, now: SheetCell | undefined): boolean {
+  if (old?.formula === undefined || now?.formula === undefined) return false;
+  const [before, after] = [old, now].map(({ size, results }) =>
+    results === undefined ? '1 1' : size && `${size.row} ${size.column}`,
+  );
+  return before !== undefined && after !== undefined && before !== after;
 }
 
 /** Equal for formulas that differ only in case, spacing, quotes around sheets, or the notation of constants. */

@@ -42,11 +42,11 @@ async function readXlsxCells(archive: Package): Promise<readonly SheetCells[]> {
   for (const { name, part } of entries) {
     const cells: StoredCell[] = [];
     const shared = new Map<string | undefined, SheetCell>();
-    const reader = new CellReader(cellContext, ({ row, column, value, formula, sharedId, filled }) => {
+    const reader = new CellReader(cellContext, ({ row, column, value, formula, sharedId, filled, isDynamic }) => {
       const typed = formula ? `=${formula.replaceAll(/\b_xl(?:fn|ws|pm)\./gi, '')}` : undefined;
       const cell = { row: row - 1, column, value: contentOf(value), formula: typed };
       if (typed !== undefined && sharedId !== undefined) shared.set(sharedId, cell);
-      const matrix = filled && { rows: filled.last.row - row + 1, columns: filled.last.column - column + 1 };
+      const matrix = filled && { rows: filled.last.row - row + 1, columns: filled.last.column - column + 1, isDynamic };
       cells.push({ ...filledFrom(shared.get(sharedId), cell), matrix });
     });
     await archive.parse(part, reader);

@@ -1,13 +1,13 @@
 /** Finds the changes that one version of a workbook has made to the original. */
 import type { CellContent, WorkbookChange, WorkbookEdit } from '../../../contract/index.ts';
-import { isSameValue, tokenOf, type SheetCell } from './meaning.ts';
+import { isResized, isSameValue, tokenOf, type SheetCell } from './meaning.ts';
 import type { ChangedSheet } from './new-lines.ts';
 import { addressOf, areasOf, type Axis } from './references.ts';
 import { ACROSS, AXES, type SheetCells } from './sheet-cells.ts';
 import { editedEnds, pairOf, type EditedEnd, type Position, type Side } from './sheet-pairs.ts';
 
 export interface Finding extends Omit<WorkbookChange, 'edits' | 'isDisputed'>, Omit<WorkbookEdit, 'versions'> {
-  /** The ids of the removals that would discard this change. */
+  /** The ids of the changes that conflict with this one: removals around it, and edits in an array formula's range. */
   readonly within: readonly string[];
   /** Is equal for versions that made the same change at this place. */
   readonly outcome: CellContent;
@@ -57,8 +57,8 @@ function targetsOf(pairs: readonly ChangedSheet[], { formula = '' }: SheetCell):
   });
 }
 
-/** Names a cell of a version by its place, without a change. */
-export function cellFinding(view: View, pair: ChangedSheet, cell: Position): Finding {
+/** Names a cell of a version by its place, without a change. The address of an array formula is its range. */
+export function cellFinding(view: View, pair: ChangedSheet, cell: Position & Pick<SheetCell, 'size'>): Finding {
   const from = originOf(pair, cell);
   const [sheet, place] = from === undefined ? [pair.after, cell] : [pair.before, from];
   const [column, row] = AXES.map((axis) => view.position(pair, 'after', axis, cell[axis]));
@@ -71,12 +71,18 @@ export function cellFinding(view: View, pair: ChangedSheet, cell: Position): Fin
   return {
     ...finding,
     path: [...finding.path, ...labels].filter(Boolean),
-    address: row === undefined || column === undefined ? '' : addressOf('column', column) + addressOf('row', row),
+    address: row === undefined || column === undefined ? '' : rangeAt({ row, column }, cell.size),
     within: [
       ...finding.within,
       ...(from === undefined ? [] : AXES.map((axis) => `${pair.index} ${axis} ${from[axis]}`)),
     ],
   };
+}
+
+function rangeAt(first: Position, size = { row: 1, column: 1 }): string {
+  const last = { row: first.row + size.row - 1, column: first.column + size.column - 1 };
+  const corners = [first, last].map(({ row, column }) => addressOf('column', column) + addressOf('row', row));
+  return [...new Set(corners)].join(':');
 }
 
 /** The position that a version's cell has in the original; `undefined` in a new line. */
@@ -112,10 +118,14 @@ function sheetFinding(
 class SheetChanges {
   readonly #version: Version;
   readonly #pair: ChangedSheet;
+  /** The rows and columns of the cells that entering an array formula in its range replaces. */
+  readonly #overwritten: ReadonlySet<string>;
 
   constructor(version: Version, pair: ChangedSheet) {
     this.#version = version;
     this.#pair = pair;
+    const filled = pair.after.cells.flatMap(({ size, formula, results }) => (size && formula ? (results ?? []) : []));
+    this.#overwritten = new Set(filled.map(({ row, column }) => `${row} ${column}`));
   }
 
   *all(): Generator<Finding, void> {
@@ -179,41 +189,62 @@ class SheetChanges {
     const pair = this.#pair;
     const old = pair.before.cell(from);
     const now = pair.after.cell(to);
-    const ends = editedEnds(pairs, pair, old, now);
+    if (now === undefined && this.#overwritten.has(`${to.row} ${to.column}`)) return;
+    const ends = isResized(old, now) ? undefined : editedEnds(pairs, pair, old, now);
     if (ends?.length === 0 || (old?.formula === undefined && now?.formula === undefined)) {
       const [before, after] = [old?.value ?? '', now?.value ?? ''];
       if (!isSameValue(before, after))
         yield { ...cellFinding(view, pair, to), isResult: ends !== undefined, before, after, outcome: after };
-      if (old?.results !== undefined && now?.results !== undefined) yield* this.#arrayResults(old, now);
-      return;
-    }
-    const finding = cellFinding(view, pair, to);
+    } else yield* this.#formulaEdit(old, now, to, ends);
+    if (now?.results !== undefined) yield* this.#arrayResults(old, now);
+  }
+
+  *#formulaEdit(
+    old: SheetCell | undefined,
+    now: SheetCell | undefined,
+    to: Position,
+    ends: readonly EditedEnd[] | undefined,
+  ): Generator<Finding, void> {
+    const { view } = this.#version;
+    const pair = this.#pair;
+    const finding = cellFinding(view, pair, now ?? to);
     // A reference that only follows new lines is no reason to keep a line that another version removed.
     const isUpkeep = ends?.every((end) => this.#leadsToNewLine(end)) === true;
     if (isUpkeep && finding.address === '') return;
+    const outcome = view.outcome(pair, now);
+    const range = isResized(old, now) ? JSON.stringify(now?.size) : '';
     yield {
       ...finding,
-      ...(isUpkeep && { within: [] }),
+      within: isUpkeep ? [] : [...finding.within, ...this.#filledIds(now)],
       before: view.content(pair, 'before', old),
       after: view.content(pair, 'after', now),
-      outcome: view.outcome(pair, now),
+      outcome: now?.results?.length ? `{${outcome}}${range}` : outcome,
     };
   }
 
-  /** Compares the results of an unchanged array formula by their distance from it. */
-  *#arrayResults(old: SheetCell, now: SheetCell): Generator<Finding, void> {
+  /** The cells that an array formula fills. Clearing a cell for a dynamic array is an edit of its own. */
+  #filledIds(formula: SheetCell | undefined): readonly string[] {
+    return (formula?.results ?? []).flatMap((cell) => {
+      const from = originOf(this.#pair, cell);
+      if (from === undefined || (formula?.size === undefined && this.#pair.before.cell(from) !== undefined)) return [];
+      return cellFinding(this.#version.view, this.#pair, cell).id;
+    });
+  }
+
+  /** Compares the results of an array formula by their distance from it. */
+  *#arrayResults(old: SheetCell | undefined, now: SheetCell): Generator<Finding, void> {
     const byOffset = ({ row, column, results = [] }: SheetCell): ReadonlyMap<string, SheetCell> =>
       new Map(results.map((cell) => [`${cell.row - row} ${cell.column - column}`, cell]));
-    const [olds, nows] = [byOffset(old), byOffset(now)];
+    const [olds, nows] = [old && byOffset(old), byOffset(now)];
     const { id } = cellFinding(this.#version.view, this.#pair, now);
-    for (const offset of new Set([...olds.keys(), ...nows.keys()])) {
-      const [before = '', after = ''] = [olds.get(offset)?.value, nows.get(offset)?.value];
-      if (isSameValue(before, after)) continue;
+    for (const offset of new Set([...(olds?.keys() ?? []), ...nows.keys()])) {
       const [rows = 0, columns = 0] = offset.split(' ').map(Number);
-      const finding = cellFinding(this.#version.view, this.#pair, {
-        row: now.row + rows,
-        column: now.column + columns,
-      });
+      const to = { row: now.row + rows, column: now.column + columns };
+      const from = originOf(this.#pair, to);
+      const replaced = olds?.get(offset) ?? (from && this.#pair.before.cell(from));
+      const [before = '', after = ''] = [replaced?.value, nows.get(offset)?.value];
+      if (isSameValue(before, after)) continue;
+      const finding = cellFinding(this.#version.view, this.#pair, to);
       yield { ...finding, id: `${id} ${offset}`, isResult: true, before, after, outcome: after };
     }
   }

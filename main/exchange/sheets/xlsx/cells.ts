@@ -35,6 +35,8 @@ export interface WorksheetCell extends GridCell {
   readonly sharedId: string | undefined;
   /** The range that the cell's array formula or data table fills. Its other cells have only a value. */
   readonly filled: Range | undefined;
+  /** The cell has the metadata with which Excel marks a dynamic array. */
+  readonly isDynamic: boolean;
 }
 
 const REFERENCE = /^\$?([A-Za-z]{1,3})\$?(\d{1,10})$/;
@@ -103,6 +105,7 @@ export class CellReader implements XmlVisitor {
       formula: formulaType === 'dataTable' ? `TABLE(${r1},${r2})` : this.#formula,
       sharedId,
       filled: formulaType === 'array' || formulaType === 'dataTable' ? rangeOf(ref) : undefined,
+      isDynamic: 'cm' in this.#attributes,
     });
   }
 

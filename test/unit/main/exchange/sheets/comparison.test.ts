@@ -295,7 +295,8 @@ test('the filled rows and cells of all sheets count towards the limit', async ()
 });
 
 test('the results of an array formula are no edits', async () => {
-  const array = (end: number, result: number): string => `<f t="array" ref="C2:D${end}">A2:B3*2</f><v>${result}</v>`;
+  const array = (end: number, result: number): string =>
+    `cm="1"><f t="array" ref="C2:D${end}">A2:B3*2</f><v>${result}</v>`;
   const xlsx = (price: number, ...spilled: readonly string[]): Sheets => ({
     S: ['A|B|C|D|E', `1|2|${array(3 + spilled.length, 2)}|4|x`, `3|${price}|6|${price * 2}|y`, ...spilled, '||9'],
   });
@@ -321,4 +322,26 @@ test('the results of an array formula are no edits', async () => {
     results: ['cell S B2: 8→10 by 0'],
     totals: { changes: 2, results: 1 },
   });
+});
+
+test('a new or resized array formula is one step with its range, and conflicts with a value typed there', async () => {
+  const sheet = (...cells: readonly (string | number)[]): Sheets => ({
+    S: ['N|P|D', ...['a|1', 'b|2', 'c|3'].map((row, at) => `${row}|${cells[at] ?? ''}`)],
+  });
+  const array = (end: number, last = 4): string => `<f t="array" ref="C2:C${end}">B2:B${last}*2</f><v>2</v>`;
+  const whole = sheet(array(4), 4, 6);
+  assert.partialDeepStrictEqual(await compare([sheet(), whole, sheet('', 77)]), {
+    changes: ['!cell S/a/D C2:C4: →=B2:B4*2 by 0', '!cell S/b/D C3: →77 by 1'],
+    results: ['cell S/b/D C3: →4 by 0', 'cell S/c/D C4: →6 by 0'],
+  });
+  const steps = async (...books: readonly Sheets[]) => (await compare(books, 1)).changes;
+  assert.deepEqual(await steps(sheet(), whole, sheet('', 77)), ['!cell S/a/D C2:C4: →=B2:B4*2 by 0']);
+  assert.deepEqual(await steps(sheet(), whole, whole), []);
+  for (const last of [3, 4]) {
+    const short = (below: number): Sheets => sheet(array(3, last), 4, below);
+    const step = `cell S/a/D C2:C4: =B2:B${last}*2→=B2:B4*2 by 0`;
+    assert.deepEqual(await steps(short(50), whole, short(50)), [step]);
+    assert.deepEqual(await steps(short(50), whole, short(51)), [`!${step}`]);
+    assert.deepEqual(await steps(short(50), whole, whole), []);
+  }
 });

@@ -2,7 +2,7 @@
 import { columnLetters } from '../../../../../main/shared/csv/column-letters.ts';
 import { zipWith } from '../file-text/documents.ts';
 
-/** Rows by sheet, with `|` between cells. `=A1→5` is a formula with its result, `'007` is text, and `<…` is a cell's XML. */
+/** Rows by sheet, with `|` between cells. `=A1→5` is a formula with its result, `'007` is text, and `<…` or `cm=…` is a cell's XML. */
 export type Sheets = Readonly<Record<string, readonly string[]>>;
 
 const SCHEMAS = 'http://schemas.openxmlformats.org';
@@ -40,6 +40,7 @@ function rowXml(row: string, index: number): string {
 
 function cellXml(text: string): string {
   if (text.startsWith('<')) return `>${text}`;
+  if (text.startsWith('cm=')) return ` ${text}`;
   if (Number.isFinite(Number(text))) return `><v>${text}</v>`;
   if (!text.startsWith('=')) return ` t="inlineStr"><is><t>${text.replace(/^'/, '')}</t></is>`;
   const [formula, result] = text.slice(1).split('→');
