@@ -52,7 +52,7 @@ test('the preview agrees with LibreOffice in both file formats, date systems and
       viewings.set(`xlsx in ${saver}, ${year}`, { file, locale: saver, expected: saved, is1904 });
       for (const [locale, reader] of calcs) {
         const { texts: expected } = await open(reader, ods, 'ods');
-        viewings.set(`ods of ${saver} in ${locale}, ${year}`, { file: ods, locale, expected, saved, is1904 });
+        viewings.set(`ods of ${saver} in ${locale}, ${year}`, { file: ods, locale, expected, isOds: true, is1904 });
       }
     }
   if (process.env.TEST_RECORD_FORMATS === '1') await record(viewings);

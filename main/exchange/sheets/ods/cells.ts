@@ -26,12 +26,12 @@ export function cellValue(attributes: Attributes, shown: string | undefined, for
 /** A date or a time is a serial number of days. `undefined` if the cell holds neither those nor a number. */
 export function storedNumber(
   attributes: Attributes,
-): { readonly serial: number; readonly isDate: boolean } | undefined {
+): { readonly serial: number; readonly isTime: boolean } | undefined {
   const type = isError(attributes) ? '' : (attributes['office:value-type'] ?? '');
   const isTemporal = type === 'date' || type === 'time';
   const stored = attributes[isTemporal ? `office:${type}-value` : 'office:value']?.trim() ?? '';
   if (stored === '' || !(isTemporal || NUMBERS.has(type))) return undefined;
-  return { serial: isTemporal ? serialOf(stored, false) : Number(stored), isDate: type === 'date' };
+  return { serial: isTemporal ? serialOf(stored, false) : Number(stored), isTime: type === 'time' };
 }
 
 function isError(attributes: Attributes): boolean {
@@ -55,7 +55,8 @@ function typedValue(attributes: Attributes, stored: string, format: NumberFormat
   const text = attributes[`office:${type}-value`];
   if (text === undefined) return undefined;
   const timeFormat = format?.kind === 'code' || format?.kind === 'amount' ? undefined : format;
-  if (type === 'boolean') return isTrue(text);
+  // LibreOffice stores the number itself if a cell is only formatted as a truth value.
+  if (type === 'boolean') return isTrue(text) || Math.abs(Number(text)) > 0;
   if (type === 'date') return fromIso(text, timeFormat);
   if (type === 'time') return fromDuration(text, timeFormat ?? { kind: 'duration', showsFractions: true });
   return text === '' ? undefined : unescapeFormula(text);

@@ -30,12 +30,16 @@ export function dateCode(name: string, attributes: Attributes, isElapsed: boolea
 }
 
 /** @param embedded Literal text inside the number, by the count of integer digits to its right. */
-export function numberCode(attributes: Attributes, embedded: ReadonlyMap<number, string>): string {
+export function numberCode(
+  attributes: Attributes,
+  embedded: ReadonlyMap<number, string>,
+  isPercentage: boolean,
+): string {
   const isGrouped = attributes['number:grouping'] === 'true';
   const thousands = digitsOf(Math.ceil(Math.log10(Number(attributes['number:display-factor'])) / 3));
   const zeros = digitsOf(attributes['number:min-integer-digits']);
   const isGeneral = !('number:decimal-places' in attributes) && zeros < 2 && embedded.size + thousands === 0;
-  if (isGeneral) return isGrouped ? `#,##0.${'#'.repeat(10)}` : 'General';
+  if (isGeneral) return isGrouped || isPercentage ? `${isGrouped ? '#,##' : ''}0.${'#'.repeat(10)}` : 'General';
   const length = Math.max(1, zeros, ...[...embedded.keys()].map((position) => digitsOf(position) + 1));
   const digits = Array.from({ length }, (_, at) => {
     const position = length - at - 1;

@@ -12,6 +12,8 @@ export interface DataFormat {
   readonly hasLocalOrder: boolean;
   /** An integer with text between its digits, such as a phone number. LibreOffice may omit its leading zero. */
   readonly isMask: boolean;
+  /** A date in the style's own language. Every reader sees the text that the file stores. */
+  readonly hasOwnLanguage: boolean;
 }
 
 interface DataStyle {
@@ -22,6 +24,8 @@ interface DataStyle {
   /** The styles that apply instead, each under a condition such as `>=0`. */
   readonly maps: { readonly condition: string; readonly style: string }[];
   readonly hasLocalOrder: boolean;
+  readonly hasOwnLanguage?: boolean;
+  isColoured?: boolean;
   /** `code` tells the kind of its values, but not their text. */
   isInexact: boolean;
   /** The country of its currency symbol. */
@@ -84,7 +88,7 @@ export class Styles implements XmlVisitor {
     else if (name === 'currency-symbol' && text === '') style.code += SYSTEM_CURRENCY;
     else if (name === 'text' && parent === 'percentage-style') style.code += text.split('%').map(literal).join('%');
     else if (name === 'text' || name === 'currency-symbol') style.code += literal(text);
-    else if (name === 'number') style.code += numberCode(this.#number, this.#embedded);
+    else if (name === 'number') style.code += numberCode(this.#number, this.#embedded, parent === 'percentage-style');
   }
 
   hides(tableStyle: string | undefined): boolean {
@@ -98,7 +102,9 @@ export class Styles implements XmlVisitor {
   formatOf(cellStyle: string, currency = ''): NumberFormat {
     const id = `${currency} ${cellStyle}`;
     if (!this.#formats.has(id)) {
-      const format = formatOfCode(codeOf(this.#sectionsOf(cellStyle)) || 'General', true);
+      // Only the preview follows the maps of a text style. An import keeps the stored value, with its days and seconds.
+      const sections = this.#dataOf(cellStyle)?.kind === 'text-style' ? [] : this.#sectionsOf(cellStyle);
+      const format = formatOfCode(codeOf(sections) || 'General', true);
       this.#formats.set(id, /^[A-Z]{3}$/.test(currency) ? withCurrency(format, currency) : format);
     }
     return this.#formats.get(id);
@@ -111,22 +117,30 @@ export class Styles implements XmlVisitor {
       const code = codeOf(sections);
       const bare = code.replaceAll(QUOTED, '"');
       const isMask = /[#0]"+[#0]/.test(bare) && !/[.,]/.test(bare);
-      const format = { code, isMask, hasLocalOrder: sections[0]?.hasLocalOrder === true };
+      const { hasLocalOrder, hasOwnLanguage = false } = sections[0] ?? NO_STYLE;
+      const format = { code, isMask, hasLocalOrder, hasOwnLanguage };
       // A condition on a date depends on the file's own day zero.
       const isExact =
         sections.length > 0 &&
         !sections.some(({ isInexact, kind }) => isInexact || (kind === 'date-style' && sections.length > 1));
-      this.#dataFormats.set(cellStyle, isExact ? format : undefined);
+      this.#dataFormats.set(cellStyle, isExact || hasOwnLanguage ? format : undefined);
     }
     return this.#dataFormats.get(cellStyle);
   }
 
   #openStyle(kind: string, attributes: Attributes): void {
     const hasLocalOrder = attributes['number:automatic-order'] === 'true';
-    const hasOwnNames = 'number:language' in attributes || attributes['number:format-source'] === 'language';
+    const isSystemDate = kind === 'date-style' && attributes['number:format-source'] === 'language';
+    const hasOwnLanguage = kind === 'date-style' && 'number:language' in attributes && !isSystemDate;
     const hasOwnNumerals = Object.keys(attributes).some((name) => name.includes(':transliteration-'));
-    const isInexact = hasOwnNumerals || (kind === 'date-style' && hasOwnNames);
-    this.#style = { kind, code: '', maps: [], hasLocalOrder, isInexact };
+    this.#style = {
+      kind,
+      code: '',
+      maps: [],
+      hasLocalOrder,
+      hasOwnLanguage,
+      isInexact: hasOwnNumerals || isSystemDate,
+    };
     this.#isDuration = attributes['number:truncate-on-overflow'] === 'false';
     this.#data.set(this.#name, this.#style);
   }
@@ -137,6 +151,7 @@ export class Styles implements XmlVisitor {
       const { 'style:condition': condition = '', 'style:apply-style-name': applied = '' } = attributes;
       style.maps.push({ condition: condition.replaceAll(/value\(\)|\s/g, '').replace('!=', '<>'), style: applied });
     } else if (name === 'currency-symbol') style.country = attributes['number:country'];
+    else if (name === 'text-properties') style.isColoured = 'fo:color' in attributes;
     else if (name === 'number') {
       this.#number = attributes;
       this.#embedded = new Map<number, string>();
@@ -150,12 +165,16 @@ export class Styles implements XmlVisitor {
     }
   }
 
-  /** The sections for numbers. The code of each begins with its condition, unless a format code implies that. */
-  #sectionsOf(cellStyle: string): readonly DataStyle[] {
+  #dataOf(cellStyle: string): DataStyle | undefined {
     let style = this.#cells.get(cellStyle);
     for (let step = 0; step < PARENTS_MAX && style?.data === undefined; step += 1)
       style = this.#cells.get(style?.parent ?? '');
-    const data = this.#data.get(style?.data ?? '');
+    return this.#data.get(style?.data ?? '');
+  }
+
+  /** The sections for numbers. The code of each begins with its condition, unless a format code implies that. */
+  #sectionsOf(cellStyle: string): readonly DataStyle[] {
+    const data = this.#dataOf(cellStyle);
     if (data === undefined) return [];
     const isUsual = USUAL_CONDITIONS.test(data.maps.map(({ condition }) => condition).join());
     const mapped = data.maps.map(({ condition, style: name }) => {
@@ -166,8 +185,17 @@ export class Styles implements XmlVisitor {
   }
 }
 
+/** The format that a cell's type implies, for a cell without a known style. */
+export function formatOfType(attributes: Attributes): DataFormat | undefined {
+  const { 'office:value-type': type, 'office:currency': currency = '' } = attributes;
+  const format = { hasLocalOrder: false, isMask: false, hasOwnLanguage: false };
+  if (type === 'percentage') return { ...format, code: `${numberCode({}, new Map(), true)}%` };
+  return type === 'currency' ? { ...format, code: `General" "${literal(currency) || SYSTEM_CURRENCY}` } : undefined;
+}
+
+/** Any colour counts as red. It matters only for the sign of a later section. */
 function codeOf(sections: readonly DataStyle[]): string {
-  return sections.map(({ code }) => code).join(';');
+  return sections.map(({ code, isColoured }, at) => (at > 0 && isColoured === true ? `[Red]${code}` : code)).join(';');
 }
 
 function withCurrency(format: NumberFormat, currency: string): NumberFormat {

@@ -4,7 +4,7 @@ import { checkCharacters, referenceOf, type Range } from '../workbook/grid.ts';
 import { computesValue, hidesAddress, hidesLinkFormula, Omissions } from '../workbook/omissions.ts';
 import type { Attributes, XmlVisitor } from '../workbook/package.ts';
 import { cellValue, storedNumber, type CellValue } from './cells.ts';
-import type { DataFormat, Styles } from './styles.ts';
+import { formatOfType, type DataFormat, type Styles } from './styles.ts';
 
 /** `count` equal cells from the zero-based `column` on. */
 export interface CellRun extends CellValue {
@@ -19,7 +19,7 @@ export interface CellRun extends CellValue {
   readonly shown?: string | undefined;
   /** Only with `onRow`, for a number, a date or a time. */
   readonly number?:
-    | { readonly serial: number; readonly isDate: boolean; readonly format: DataFormat | undefined }
+    | { readonly serial: number; readonly isTime: boolean; readonly format: DataFormat | undefined }
     | undefined;
 }
 
@@ -187,7 +187,7 @@ export class TableReader implements XmlVisitor {
 
   #numberOf(attributes: Attributes, style: string): CellRun['number'] {
     const number = storedNumber(attributes);
-    return number && { ...number, format: this.#styles.dataFormatOf(style) };
+    return number && { ...number, format: this.#styles.dataFormatOf(style) ?? formatOfType(attributes) };
   }
 
   #columnStyle(): string | undefined {

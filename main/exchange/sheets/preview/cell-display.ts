@@ -1,9 +1,9 @@
-/** The displayed text of a workbook's cells. Where a format is unknown, it is the plain value that the import reads. */
+/** The displayed text of a workbook's cells. Where a format is unknown, it is the plain value. */
 import * as numfmt from 'numfmt';
 import { cellToText, type Cell } from '../../../shared/fields/cell.ts';
 import type { CellRun } from '../ods/tables.ts';
 import { SYSTEM_CURRENCY, type DataFormat } from '../ods/styles.ts';
-import { serialOf } from '../workbook/dates.ts';
+import { fromSerial, serialOf } from '../workbook/dates.ts';
 import { DisplayLocale } from '../workbook/display-locale.ts';
 import { NumberText, plainNumber } from '../workbook/number-text.ts';
 import type { CellContext, WorksheetCell } from '../xlsx/cells.ts';
@@ -18,7 +18,7 @@ const SHORT_DATE_TIME_ID = 22;
 const CURRENCY_IDS: readonly number[] = [5, 6, 7, 8, 42, 44];
 const TEMPORAL_KINDS: readonly unknown[] = ['date', 'time', 'duration'];
 const CURRENCY_SYMBOL = /\p{L}{0,3}\p{Sc}|\p{L}{1,4}\.?/u;
-const NUMERIC_DATE = /^(d{1,2}|m{1,2}|y+)"[^"]+"(d{1,2}|m{1,2})"[^"]+"(d{1,2}|y+)(?![dy])/;
+const NUMERIC_DATE = /^(d{1,2}|m{1,2}|y+)"[^"]+"(d{1,2}|m{1,2})"[^"]+"(d{1,2}|y+)$/;
 
 export class XlsxDisplay {
   readonly #context: CellContext;
@@ -42,7 +42,8 @@ export class XlsxDisplay {
     }
     const number = type === 'n' && stored !== '' ? Number(stored) : NaN;
     if (!Number.isFinite(number)) return [cellToText(value), false];
-    return [format.ofNumber(number) ?? plainText(value, this.#locale), true];
+    const isTime = this.#context.formats[style]?.kind === 'time';
+    return [format.ofNumber(number) ?? plainText(isTime ? withWholeDays(value, number) : value, this.#locale), true];
   }
 
   #formatOf({ id, customCode }: DeclaredFormat): NumberText {
@@ -73,13 +74,14 @@ export class OdsDisplay {
 
   /** The file's own text of a number has the separators of whoever saved it, and may lack the sign. */
   of({ value, shown, number }: CellRun): Display {
+    if (number === undefined && typeof value === 'boolean') return [String(value).toUpperCase(), false];
     if (number === undefined || typeof value === 'boolean') return [shown ?? cellToText(value), number !== undefined];
-    const { serial, format, isDate } = number;
-    if (format?.isMask === true && serial > 0 && shown !== undefined) return [shown.trim(), true];
-    const isFormatted = Number.isFinite(serial) && format !== undefined;
+    const { serial, format, isTime } = number;
+    const keepsText = format?.hasOwnLanguage === true || (format?.isMask === true && serial > 0);
+    if (keepsText && shown !== undefined) return [shown.trim(), true];
+    const isFormatted = Number.isFinite(serial) && format?.hasOwnLanguage === false;
     const text = isFormatted ? this.#formatOf(format, shown).ofNumber(serial) : undefined;
-    const isSavedTextClear = isDate && format?.hasLocalOrder !== true;
-    return [text ?? (isSavedTextClear ? shown?.trim() : undefined) ?? plainText(value, this.#locale), true];
+    return [text ?? plainText(isTime ? withWholeDays(value, serial) : value, this.#locale), true];
   }
 
   #formatOf({ code, hasLocalOrder }: DataFormat, shown = ''): NumberText {
@@ -94,11 +96,18 @@ export class OdsDisplay {
     return text;
   }
 
+  /** The reader's way to write names and hours is unknown. Under `@`, such a date is shown as its plain value. */
   #inLocalOrder(code: string): string {
-    const [date = '', ...parts] = NUMERIC_DATE.exec(code) ?? [];
+    const [, ...parts] = NUMERIC_DATE.exec(code) ?? [];
     const [day, month, year] = ['d', 'm', 'y'].map((letter) => parts.find((part) => part.startsWith(letter)));
-    return day && month && year ? this.#locale.shortDateCode({ day, month, year }) + code.slice(date.length) : code;
+    return day && month && year ? this.#locale.shortDateCode({ day, month, year }) : '@';
   }
+}
+
+/** The import reads a time of day without its whole days. */
+function withWholeDays(value: Cell, serial: number): Cell {
+  const isClock = typeof value === 'string' && Number.isFinite(serial);
+  return isClock ? fromSerial(serial, { kind: 'duration', showsFractions: true }, false) : value;
 }
 
 function plainText(value: Cell, locale: DisplayLocale): string {

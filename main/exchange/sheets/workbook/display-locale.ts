@@ -7,6 +7,8 @@ export class DisplayLocale {
   /** The name under which numfmt knows this locale. */
   readonly id: string;
   readonly decimalMark: string;
+  /** What a slash in a date format stands for. */
+  readonly dateSeparator: string;
   readonly #shortDate: readonly Intl.DateTimeFormatPart[];
 
   /** @param wanted A BCP 47 tag. An invalid one counts as `en-US`. */
@@ -24,6 +26,7 @@ export class DisplayLocale {
     this.decimalMark = decimal;
     const options = { dateStyle: 'short', calendar: 'gregory', numberingSystem: 'latn', timeZone: 'UTC' } as const;
     this.#shortDate = new Intl.DateTimeFormat(tags, options).formatToParts(0);
+    this.dateSeparator = /[./-]/.exec(this.#shortDate.map(({ value }) => value).join(''))?.[0] ?? '/';
   }
 
   /** The format code of a short date. `codes` replaces the locale's own widths. */

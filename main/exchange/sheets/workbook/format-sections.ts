@@ -33,8 +33,9 @@ const FIGURES = [...DIGITS, numfmt.TOKEN_DATETIME, numfmt.TOKEN_DURATION];
 
 /** The conditions of sections that declare none, by the number of sections. The last one takes all other numbers. */
 const USUAL_CONDITIONS = [[], [], ['>=0'], ['>0', '<0']];
-const SIGNS = /[\p{Pd}−(]/gu;
-const WORDS_AND_SIGNS = /[^\s\p{Sc}.,:/%+]/gu;
+/** Dashes, a bracket, the plus of a format that reverses the sign, arrows, triangles, credit and debit. */
+const SIGNS = /[\p{Pd}−(+←-⇿▲-▿]|\b[CD]r\b/giu;
+const WORDS_AND_SIGNS = /[^\s\p{Sc}.,:/%]/gu;
 
 export function hasToken(tokens: Tokens, ...types: readonly string[]): boolean {
   return tokens.some(({ type }) => types.includes(type));
@@ -60,8 +61,9 @@ export function sectionsOf(tokens: Tokens): { readonly numbers: readonly Section
   const numbers = conditions.map(({ accepts }, at): Section => {
     const part = numeric[at] ?? [];
     const isNegative = !positives.has(at);
-    // In a section for large losses only, a word may name the scale.
-    const marks = others.length > 0 && at === indexFor(-Number.MIN_VALUE) ? WORDS_AND_SIGNS : SIGNS;
+    // A word may name the scale in a section for large losses only, and the unit in a section that relies on colour.
+    const countsWords = others.length > 0 && at === indexFor(-Number.MIN_VALUE) && !hasToken(part, numfmt.TOKEN_COLOR);
+    const marks = countsWords ? WORDS_AND_SIGNS : SIGNS;
     const own = literalsOf(part);
     const marksSign = isNegative ? hasOwnMark(own, others, marks) : at > 0 && own.startsWith('-');
     return { tokens: part.filter(({ type }) => type !== numfmt.TOKEN_CONDITION), accepts, isNegative, marksSign };

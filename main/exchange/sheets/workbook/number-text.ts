@@ -11,7 +11,7 @@ type Token = Tokens[number];
 interface Renderer extends Section {
   /** `undefined` if the section cannot show this magnitude. */
   readonly render: (size: number) => string | undefined;
-  /** A minus sign is true only below this magnitude: a date has none, and a clock drops whole days. */
+  /** A minus sign is true only below this magnitude: a date or AM/PM has none, and a clock drops whole days. */
   readonly signedBelow: number;
   /** Whether a magnitude with this text is too small to get a minus sign. */
   readonly isZero: (size: number, text: string) => boolean;
@@ -26,6 +26,8 @@ const TINY = 1e-4;
 const DAY_MS = 86_400_000;
 /** The days from the start of the 1900 date system to that of the 1904 system. */
 const DAYS_TO_1904 = 1_462;
+/** The serial number of 1 March 1900. Excel and LibreOffice differ by a day before it, but not in the weekday. */
+const CALENDAR_START = 61;
 /** The serial number of 1 January 10000. */
 const CALENDAR_END = 2_958_466;
 /** Marks the end of the digits in numfmt's output. No XML file can have this character. */
@@ -69,7 +71,7 @@ export class NumberText {
 
   #rendererOf(tokens: Tokens): Omit<Renderer, keyof Section> {
     const isTime = hasToken(tokens, numfmt.TOKEN_DATETIME, numfmt.TOKEN_DURATION);
-    const code = tokens.map((token) => (isTime ? token.raw : withoutLocale(token))).join('');
+    const code = tokens.map((token) => (isTime ? this.#timeCode(token, tokens) : withoutLocale(token))).join('');
     if (!isSupported(tokens, code, isTime)) return { signedBelow: 0, render: () => undefined, isZero: () => false };
     if (!isTime) {
       const render = this.#numberRenderer(tokens, code);
@@ -77,6 +79,11 @@ export class NumberText {
       return { signedBelow: Infinity, render, isZero: (_, text) => text === zero };
     }
     return this.#timeRenderer(tokens, code);
+  }
+
+  #timeCode({ type, raw }: Token, tokens: Tokens): string {
+    const isSeparator = type === numfmt.TOKEN_SLASH && !hasToken(tokens, numfmt.TOKEN_LOCALE, numfmt.TOKEN_DURATION);
+    return isSeparator ? `"${this.#locale.dateSeparator}"` : raw;
   }
 
   #numberRenderer(tokens: Tokens, code: string): (size: number) => string {
@@ -106,6 +113,7 @@ export class NumberText {
     const isDuration = hasToken(tokens, numfmt.TOKEN_DURATION);
     // numfmt reports a month for `mm:ss`.
     const hasDate = !isDuration && (year || day || (month && !seconds));
+    const isWeekday = tokens.every(({ type, raw }) => type !== numfmt.TOKEN_DATETIME || /^(?:ddd|aaa)/i.test(raw));
     const stepMs = 1_000 / 10 ** Math.min(3, tokens.filter(({ type }) => type === numfmt.TOKEN_ZERO).length);
     const shownMs = (size: number): number => {
       const roundedMs = Math.round((size * DAY_MS) / stepMs) * stepMs;
@@ -115,9 +123,12 @@ export class NumberText {
     };
     const render = (size: number): string | undefined => {
       const serial = shownMs(size) / DAY_MS + (hasDate && this.#is1904 ? DAYS_TO_1904 : 0);
+      // Without a year, such a number is more likely a count of days than a date.
+      if (hasDate && !isWeekday && serial < CALENDAR_START) return year ? undefined : plainNumber(size, this.#locale);
       return serial < CALENDAR_END ? this.#format(code, serial) : undefined;
     };
-    return { signedBelow: isDuration ? Infinity : hasDate ? 0 : 1, render, isZero: (size) => shownMs(size) === 0 };
+    const signedBelow = isDuration ? Infinity : hasDate || hasToken(tokens, numfmt.TOKEN_AMPM) ? 0 : 1;
+    return { signedBelow, render, isZero: (size) => shownMs(size) === 0 };
   }
 
   #format(code: string, value: number | string): string {

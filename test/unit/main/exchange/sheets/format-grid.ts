@@ -45,7 +45,7 @@ const AMOUNT_CODES = lines(String.raw`
   [DBNum1][$-804]General   [NatNum12]0   [$-2000000]0.00   0.00"   0.0.0   [Foo]0.0   BOOLEAN
 `);
 const TIME_CODES = lines(String.raw`
-  [h]:mm   [hh]:mm   [h]:mm:ss   [h]:mm:ss.00   [h]   [m]   [mm]:ss   [s]   [ss].0   [h]" h "mm" min"   [h]\.mm
+  [h]:mm   [hh]:mm   [h]:mm:ss   [h]:mm:ss.00   [h]   [m]   [mm]:ss   [s]   [h]" h "mm" min"   [h]\.mm
   [h]:mm;[Red]\-[h]:mm   [h]:mm;[Red][h]:mm   [h]:mm;\([h]:mm\)   \+[h]:mm;\-[h]:mm;0:00   [h]:mm;;   [h]:mm;@
   [<0]\-[h]:mm;[h]:mm   [>=1][h]:mm;h:mm   [$-407][h]:mm:ss.0
   h:mm   hh:mm:ss   hh:mm:ss.000   mm:ss   mm:ss.0   h AM/PM   h:mm a/p   hh:mm;[Red]\-hh:mm   hh:mm;[Red]hh:mm   h:mm;@
@@ -54,8 +54,8 @@ const TIME_CODES = lines(String.raw`
 const DATE_CODES = lines(String.raw`
   yyyy-mm-dd   yyyy\-mm\-dd\ hh:mm:ss   yyyy-mm-dd"T"hh:mm   dd.mm.yyyy   dd\.mm\.yy   d/m/yyyy   mm/dd/yy;@   m\/d\/yyyy\ h:mm
   d mmm yyyy   d. mmmm yyyy   mmmmm   ddd   dddd, mmmm d   mmm-yy   yyyy   d   d" days "h:mm   yyyy"年"m"月"d"日"
-  [$-409]mmmm\ d\,\ yyyy;@   [$-407]dddd\,\ d\.\ mmmm\ yyyy   [$-40C]d\ mmmm\ yyyy   [$-en-US]d\-mmm\-yy   [$-419]d\ mmmm\ yyyy
-  [$-F800]dddd\,\ mmmm\ dd\,\ yyyy   [$-x-sysdate]dddd\,\ mmmm\ dd\,\ yyyy   [$-1010409]d/m/yyyy   dd/mm/yyyy;;
+  [$-409]mmmm\ d\,\ yyyy;@   [$-407]dddd\,\ d\.\ mmmm\ yyyy   [$-40C]d\ mmmm\ yyyy   [$-419]d\ mmmm\ yyyy
+  [$-F800]dddd\,\ mmmm\ dd\,\ yyyy   [$-1010409]d/m/yyyy   dd/mm/yyyy;;
   [$-411]ggge"年"m"月"d"日"   [$-404]e/m/d   [$-107041E]d/m/yyyy   [$-1060401]d/m/yyyy   B2d/m/yyyy   d/m/bbbb   [~buddhist]yyyy
   WW   QQ\ yyyy   NN\ dd   NNNNd   aaa
 `);

@@ -1,5 +1,4 @@
-/** Compares the preview of the grid with the texts of LibreOffice. Each difference must follow one of the rules. */
-import { readCells } from '../../../../../main/exchange/sheets/comparison/read-cells.ts';
+/** Compares the preview of the grid with the texts of LibreOffice. Each cell must follow one of the rules. */
 import { GRID, preview, type Format } from './format-grid.ts';
 
 /** By the grid's row and column. */
@@ -10,95 +9,96 @@ export interface Viewing {
   readonly locale: string;
   /** What LibreOffice shows in that locale. */
   readonly expected: Texts;
-  /** For an ODS file, what LibreOffice showed when it saved it. */
-  readonly saved?: Texts;
+  readonly isOds?: boolean;
   readonly is1904?: boolean;
 }
 
-interface Compared {
+interface Compared extends Pick<Viewing, 'isOds' | 'is1904'> {
   readonly format: Format;
   readonly value: number;
   readonly ours: string;
   readonly theirs: string;
-  /** LibreOffice's text for the opposite number. */
-  readonly opposite: string | undefined;
-  /** The value that the import reads. */
-  readonly plain: string;
-  readonly saved: string | undefined;
-  readonly isTime: boolean;
-  readonly isEarlyDate: boolean;
+  /** LibreOffice's text for another number in the same format. */
+  readonly theirsFor: (value: number) => string;
+  readonly kind: 'date' | 'time' | undefined;
 }
 
-const UNREAD_BY_LIBREOFFICE = /^\[ss\]\.0$|^\[\$-(?:en-US|x-sysdate)\]/;
-/** LibreOffice rounds these halves down. */
-const TIES: Readonly<Record<string, string>> = { '101%': '100%', '101%%': '100%%', '13/100': '12/100', '0 1/4': '0' };
+const DAY_MS = 86_400_000;
+
+/** The formats, a part of the preview's text, and what LibreOffice has in its place. */
+const EXCEPTIONS: readonly (readonly [formats: RegExp, ours: string, theirs: string])[] = [
+  // Spellings in which the preview follows Excel.
+  [/^1[5-7]$|^7[345]$|mmm/, 'Mrz', 'Mär'],
+  [/^1[89]$|AM\/PM|a\/p/, 'AM', 'vorm.'],
+  [/^1[89]$|AM\/PM|a\/p/, 'PM', 'nachm.'],
+  [/^\[\$-419\]/, 'Январь', 'января'],
+  [/^\[\$-419\]/, 'Февраль', 'февраля'],
+  [/^\[\$-419\]/, 'Март', 'марта'],
+  [/^\[\$-419\]/, 'Декабрь', 'декабря'],
+  [/^\[\$-F400\]/, '8:', '08:'],
+  // LibreOffice rounds these halves down, and fails on a long numerator.
+  [/^(?:9|67|0%%?)$/, '101%', '100%'],
+  [/\/100$/, '13/100', '12/100'],
+  [/^0 \?\/4/, '0 1/4', '0'],
+  [/^0 \?\/4/, '-0 1/4', '0'],
+  [/^\?\/\?$/, '4006381333931/1', '#FMT'],
+];
+/** When it reopens an ODS file, LibreOffice replaces the author's currency, and drops a mask's leading zero. */
+const ODS_EXCEPTIONS: typeof EXCEPTIONS = [
+  [/^(?:[5-8]|4[24]|6[3-6])$|^\$/, '$', 'DM'],
+  [/^0#"/, '0 ', ''],
+];
 
 /** Only a space between two digits counts. */
 const unpadded = (text: string): string => text.replaceAll(/\s+/g, ' ').replaceAll(/(?<!\d) | (?!\d)/g, '');
-const unsigned = (text: string): string => text.replace(/^-/, '');
-const unnamed = (text: string): string => text.replaceAll(/\p{L}+\.?/gu, 'x');
-const with24Hours = (text: string): string =>
-  text.replace(/(\d\d)(:\d\d)([AP])M$/, (_, hours: string, minutes: string, half: string) =>
-    `${(Number(hours) % 12) + (half === 'P' ? 12 : 0)}${minutes}`.padStart(5, '0'),
-  );
+
+/** The serial number that a duration or an ISO 8601 date spells, or `NaN`. */
+function serialIn({ ours, isOds, is1904 }: Compared): number {
+  const [, date, minus, clock] = /^(\d{4,5}-\d\d-\d\d)?T?(-)?(\d+:\d\d(?::\d\d(?:\.\d+)?)?)?$/.exec(ours) ?? [];
+  const [hours = 0, minutes = 0, seconds = 0] = clock?.split(':').map(Number) ?? [];
+  const time = (hours + minutes / 60 + seconds / 3_600) / 24;
+  if (date === undefined) return clock === undefined ? NaN : minus ? -time : time;
+  const [year = 0, month = 0, day = 0] = date.split('-').map(Number);
+  const days = (Date.UTC(year, month - 1, day) - (is1904 ? Date.UTC(1904, 0, 1) : Date.UTC(1899, 11, 30))) / DAY_MS;
+  // The calendar of XLSX has a 29 February 1900.
+  return days + time - Number(!isOds && !is1904 && year === 1900 && month < 3);
+}
 
 const RULES: Readonly<Record<string, (cell: Compared) => boolean>> = {
-  'equal, apart from padding': ({ ours, theirs }) => ours === theirs,
-  'a minus where LibreOffice has only a colour or nothing': ({ value, ours, theirs }) =>
-    value < 0 && ours === `-${theirs}` && !/^[-(]/.test(theirs),
-  'a negative time of day is not counted back from midnight': ({ value, ours, opposite = '', isTime }) =>
-    value < 0 &&
-    value > -1 &&
-    isTime &&
-    [unsigned(ours), `0${unsigned(ours)}`].map(unnamed).includes(unnamed(opposite)),
-  'the plain value': ({ ours, plain }) => ours.replace(',', '.') === plain,
-  'the separators of the window, not of the format': ({ format, ours, theirs }) =>
+  equal: ({ ours, theirs }) => ours === theirs,
+  'plain value': (cell) => {
+    const { format, value, ours, kind } = cell;
+    if (format === 'BOOLEAN' && ours === String(value !== 0).toUpperCase()) return true;
+    if (ours.replace(',', '.') === String(value)) return true;
+    return kind !== undefined && Math.abs(serialIn(cell) - value) * DAY_MS <= 500;
+  },
+  // LibreOffice has only a colour or nothing, and counts a time of day back from midnight.
+  'minus sign': ({ value, ours, theirs, theirsFor, kind }) => {
+    if (value >= 0 || /^[-(]/.test(theirs)) return false;
+    const size = kind === 'time' && value > -1 ? theirsFor(-value) : theirs;
+    return ours === `-${size}` || (kind === 'time' && ours === size && size === theirsFor(0));
+  },
+  'separators of the window': ({ format, ours, theirs }) =>
     /^\[\$-40[79]\]/.test(String(format)) && ours.replaceAll(/[.,]/g, (mark) => (mark === '.' ? ',' : '.')) === theirs,
-  'a slash in a date stays a slash': ({ ours, theirs }) => ours.replaceAll('/', '.') === theirs,
-  'another spelling of a month, a weekday or AM/PM': ({ format, ours, theirs }) =>
-    (typeof format === 'number' ? /:|^\d*\W*\p{L}{3}/u.test(ours) : /mmm|ddd|aaa|NN|AM\/PM|a\/p/.test(format)) &&
-    unnamed(ours) === unnamed(theirs),
-  'the system time has no leading zero': ({ format, ours, theirs }) =>
-    String(format).startsWith('[$-F400]') && `0${ours}` === theirs,
-  'the system time of an ODS date keeps the 24 hours of its author': ({ format, ours, theirs, saved }) =>
-    saved !== undefined && [22, 78].includes(Number(format)) && with24Hours(ours) === with24Hours(theirs),
-  'an ODS date with the name of its month keeps its order': ({ format, ours, theirs, saved }) =>
-    saved !== undefined && format === 'd. mmmm yyyy' && ours.replace(/^(\d+)\.(\p{L}+)/u, '$2$1,') === theirs,
-  'before March 1900, an XLSX file has the calendar of Excel': ({ isEarlyDate }) => isEarlyDate,
-  'an exact half is rounded up': ({ value, ours, theirs }) =>
-    [1.005, 0.125].includes(Math.abs(value)) && TIES[unsigned(ours)] === unsigned(theirs),
-  'LibreOffice cannot apply the format': ({ format, theirs }) =>
-    theirs === '#FMT' || UNREAD_BY_LIBREOFFICE.test(String(format)),
-  'an ODS week, long date, mask or truth value as it was saved': ({ format, ours, saved }) =>
-    /^(?:WW|QQ|BOOLEAN|0#"|\[\$-F800)/.test(String(format)) && ours === saved,
-  'an ODS file keeps the system currency of its author': ({ ours, theirs, saved }) =>
-    saved !== undefined && ours.replace(/^(-?\(?)\$/, '$1DM') === theirs,
+  'listed exception': ({ format, ours, theirs, isOds }) =>
+    [...EXCEPTIONS, ...(isOds ? ODS_EXCEPTIONS : [])].some(
+      ([formats, own, other]) => formats.test(String(format)) && ours.replace(own, other) === theirs,
+    ),
 };
 
 /** @returns the number of cells by rule, and the cells that follow none or that lost their sign. */
-export async function compareGrid({ file, locale, expected, saved, is1904 = false }: Viewing) {
+export async function compareGrid({ file, locale, expected, isOds = false, is1904 = false }: Viewing) {
   const { cells } = await preview(file, { locale });
   const texts = new Map(cells.map(([row, column, text]) => [`${row} ${column}`, unpadded(text)]));
-  const [values] = await readCells(file);
   const counts: Record<string, number> = {};
   const wrong: string[] = [];
   for (const [row, { format, values: stored, kind }] of GRID.entries())
     for (const [column, value] of stored.map(Number).entries()) {
-      const opposite = stored.indexOf(-value);
       const [ours = '', theirs = ''] = [texts.get(`${row} ${column}`), unpadded(expected[row]?.[column] ?? '')];
-      const cell: Compared = {
-        format,
-        value,
-        ours,
-        theirs,
-        opposite: opposite < 0 ? undefined : unpadded(expected[row]?.[opposite] ?? ''),
-        plain: String(values?.cell({ row, column })?.value),
-        saved: saved && unpadded(saved[row]?.[column] ?? ''),
-        isTime: kind === 'time',
-        isEarlyDate: kind === 'date' && saved === undefined && !is1904 && value >= 0 && value < 61,
-      };
+      const theirsFor = (other: number): string => unpadded(expected[row]?.[stored.indexOf(other)] ?? '');
+      const cell: Compared = { format, value, ours, theirs, theirsFor, kind, isOds, is1904 };
       const [rule] = Object.entries(RULES).find(([, holds]) => holds(cell)) ?? [];
-      const lacksSign = value <= -2.5 && /[1-9]/.test(ours) && ours === texts.get(`${row} ${opposite}`);
+      const lacksSign = value <= -2.5 && /[1-9]/.test(ours) && ours === texts.get(`${row} ${stored.indexOf(-value)}`);
       if (rule === undefined || lacksSign) wrong.push(`${value} as ${format}: ${ours}, in LibreOffice ${theirs}`);
       else counts[rule] = (counts[rule] ?? 0) + 1;
     }

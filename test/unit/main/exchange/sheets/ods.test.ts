@@ -5,6 +5,7 @@ import { cellToText } from '../../../../../main/shared/fields/cell.ts';
 import { importSheet } from '../../../../../main/exchange/sheets/index.ts';
 import { readWorkbook } from '../../../../../main/exchange/sheets/read-workbook.ts';
 import { openBucket } from './bucket.ts';
+import { preview } from './format-grid.ts';
 
 const cell = (attributes: string, content = ''): string =>
   `<table:table-cell ${attributes}>${content}</table:table-cell>`;
@@ -58,6 +59,7 @@ test('each type of cell keeps its value, whatever text is shown', async () => {
     [typed('float', '1234', 'table:style-name="child"'), 'D-01234'],
     [typed('percentage', '0.19'), '0.19'],
     [typed('boolean', 'false'), 'false'],
+    [typed('boolean', '80'), 'true'],
     [typed('float', '1', 'table:formula="of:=TRUE()"'), 'true'],
     [typed('date', '2026-03-02'), '2026-03-02'],
     [typed('date', '2026-03-02T09:15:00'), '2026-03-02T09:15'],
@@ -166,4 +168,33 @@ test('a displayed sign that the column lacks gets a warning', async () => {
       '"500 g" is imported as 500, but "Weight" doesn’t show the unit g. Check that its other values use the same unit.',
     ],
   );
+});
+
+test('a format with a section for text changes the preview, but not the imported value', async () => {
+  const withText = (name: string): string =>
+    style(`${name}@`, 'text', `<style:map style:condition="value()>=0" style:apply-style-name="N${name}"/>`);
+  const code = style('code', 'number', '<number:number number:min-integer-digits="5"/>');
+  const cells = [typed('time', 'PT30H', 'table:style-name="time@"'), typed('float', '123', 'table:style-name="code@"')];
+  const styles = style('time', 'time', CLOCK) + withText('time') + code + withText('code');
+  const file = ods(table('One', row(cells.join(''))), styles);
+  assert.deepEqual(await textsOf(file), [['30:00', '123']]);
+  assert.deepEqual((await preview(file)).texts, ['6:0', '00123']);
+});
+
+test('the preview keeps a percent sign, a currency and a minus that the style does not spell out', async () => {
+  const amount = (unit: string): string => `<number:number/><number:text>${unit}</number:text>`;
+  const positive = '<style:map style:condition="value()>=0" style:apply-style-name="Nkg"/>';
+  const styles = [
+    style('share', 'percentage', amount('%')),
+    style('kg', 'number', amount(' kg')),
+    style('red', 'number', `<style:text-properties fo:color="#ff0000"/>${amount(' KG')}${positive}`),
+  ];
+  const cells = [
+    typed('percentage', '0.25'),
+    typed('percentage', '0.255', 'table:style-name="share"'),
+    typed('currency', '12.5', 'office:currency="EUR"'),
+    typed('float', '-5', 'table:style-name="red"'),
+  ];
+  const { texts } = await preview(ods(table('One', row(cells.join(''))), styles.join('')));
+  assert.deepEqual(texts, ['25%', '25.5%', '12.5 EUR', '-5 KG']);
 });

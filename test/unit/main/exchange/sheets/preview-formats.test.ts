@@ -10,19 +10,26 @@ const fixture = (name: string): Buffer =>
 const recorded = JSON.parse(fixture('formats.json').toString()) as Record<string, readonly string[]>;
 const textsOf = (name: string): Texts => recorded[name]?.map((line) => line.split('|')) ?? [];
 
-/** The number counts the cells that are shown as plain values, so that no format becomes unknown unnoticed. */
+/** The counts follow `RULE_NAMES`. They keep a cell from moving to a weaker rule unnoticed. */
 const VIEWINGS = {
-  'XLSX in English': [{ file: gridWorkbook(GRID), locale: 'en-US', expected: textsOf('xlsx en-US') }, 841],
-  'XLSX in German': [{ file: gridWorkbook(GRID), locale: 'de-DE', expected: textsOf('xlsx de-DE') }, 936],
+  'XLSX in English': [
+    { file: gridWorkbook(GRID), locale: 'en-US', expected: textsOf('xlsx en-US') },
+    [3_664, 1_052, 192, 20, 21],
+  ],
+  'XLSX in German': [
+    { file: gridWorkbook(GRID), locale: 'de-DE', expected: textsOf('xlsx de-DE') },
+    [3_518, 1_148, 199, 20, 64],
+  ],
   'a German ODS file in English': [
-    { file: fixture('formats.ods'), locale: 'en-US', expected: textsOf('ods en-US'), saved: textsOf('xlsx de-DE') },
-    283,
+    { file: fixture('formats.ods'), locale: 'en-US', expected: textsOf('ods en-US'), isOds: true },
+    [4_049, 647, 214, 20, 19],
   ],
 } as const;
+const RULE_NAMES = ['equal', 'plain value', 'minus sign', 'separators of the window', 'listed exception'];
 
-for (const [name, [viewing, plainCells]] of Object.entries(VIEWINGS))
+for (const [name, [viewing, cells]] of Object.entries(VIEWINGS))
   test(`the preview agrees with LibreOffice: ${name}`, async () => {
     const { counts, wrong } = await compareGrid(viewing);
     assert.deepEqual(wrong, []);
-    assert.equal(counts['the plain value'], plainCells);
+    assert.deepEqual(counts, Object.fromEntries(RULE_NAMES.map((rule, at) => [rule, cells[at]])));
   });

@@ -53,7 +53,11 @@ test('a negative number keeps its sign, and every number has the separators of t
     [-15 / 1_440, 'mm:ss', '-15:00', '-15:00'],
     [-0.5, String.raw`[>0]0.0;\-0.0`, '-0.5', '-0,5'],
     [1_500, '0.0#,"K"', '1.5K', '1,5K'],
-    [1.5, 'd" days "h:mm', '1 days 12:00', '1 days 12:00'],
+    [-140 / 24, 'h:mm', '-140:00', '-140:00'],
+    [-5, '0.00 "€";[Red]0.00 "EUR"', '-5.00 EUR', '-5,00 EUR'],
+    [-5, '0" Dr";[Red]0" Cr"', '5 Cr', '5 Cr'],
+    [-5, '"-"0.0;"+"0.0', '+5.0', '+5,0'],
+    [1.5, 'd" days "h:mm', '1.5', '1,5'],
     [1.5, 200, '1.5', '1,5'],
   ] as const;
   const file = gridWorkbook(cases.map(([value, format]) => ({ format, values: [value] })));
@@ -72,6 +76,16 @@ test('a negative number keeps its sign, and every number has the separators of t
     ['et', '-80,00'],
   ] as const)
     assert.equal((await textsIn(locale))[2], text);
+});
+
+test('codes that LibreOffice cannot read are applied', async () => {
+  const file = gridWorkbook([
+    { format: '[ss].0', values: [-900.4 / 86_400] },
+    { format: '[$-en-US]d-mmm-yy', values: [46_106] },
+    { format: '[$-x-sysdate]dddd, mmmm dd, yyyy', values: [46_106] },
+  ]);
+  const { texts } = await preview(file, { locale: 'de-DE' });
+  assert.deepEqual(texts, ['-900,4', '25-Mar-26', 'Mittwoch, 25. März 2026']);
 });
 
 test('dates of the 1904 system and ISO dates keep their day', async () => {
