@@ -2,6 +2,7 @@
  * Checks the code page that was guessed for a text file. Ids and numbers read the same in every code page, so only the
  * words with other characters count. Read byte by byte, Shift_JIS or GBK gives words such as `“c’†` and `ÀîËÄ`.
  */
+import { isUtf8 } from 'node:buffer';
 import { isMostlyText } from '../../base/formats/charset.ts';
 
 /** The second byte of a double-byte character may be one from `@` to `~`. A `|` is more likely a separator. */
@@ -22,8 +23,9 @@ export function isGarbled(text: string, bytes: Uint8Array): boolean {
   if (text.length < bytes.length) return false;
   const words = new Set<string>();
   let count = 0;
-  for (const [word] of text.matchAll(WORD)) {
-    words.add(word);
+  for (const { 0: word, index } of text.matchAll(WORD)) {
+    // No other encoding would repair UTF-8 with a stray byte.
+    if (!isUtf8(bytes.subarray(index, index + word.length))) words.add(word);
     count += 1;
     if (count === SAMPLE_WORDS) break;
   }
