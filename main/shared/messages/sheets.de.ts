@@ -106,8 +106,7 @@ export default {
       '„{ $column }“ wird in neuen Zeilen wegen „{ $cell }“ als Text importiert. Mit der Option „amounts“ importieren Sie die Spalte als Zahlen.',
     textColumn:
       '„{ $column }“ ist eine Textspalte, daher bleiben Beträge wie „{ $cell }“ Text. Ändern Sie den Spaltentyp, um sie als Zahlen zu importieren.',
-    textBarcode:
-      '„{ $column }“ wird als Text importiert, weil Werte wie „{ $cell }“ wie Barcodes aussehen. Um Zahlen zu importieren, legen Sie die Spalte zuerst als Zahlenspalte an.',
+    textBarcode: '„{ $column }“ wird als Text importiert, weil Werte wie „{ $cell }“ wie Barcodes aussehen.',
     currencyUnknown: 'Die Währung von „{ $column }“ ist unbekannt: „{ $sign }“ kann für { $codes } stehen.',
     formulaResults:
       '„{ $column }“ enthält Formeln. Ihre Ergebnisse werden als feste Werte importiert. Um weiter zu rechnen, fügen Sie eine Formelspalte hinzu.',
@@ -138,8 +137,7 @@ export default {
       '„{ $column }“ enthält in der Tabelle „{ $stored }“, was neuer sein kann als „{ $cell }“ in der Datei. Verwenden Sie onConflict oder --on-conflict mit keep oder overwrite.',
     changedInPreview:
       '„{ $column }“ wurde nach der Vorschau in „{ $stored }“ geändert, und die Datei enthält „{ $cell }“. Importieren Sie die Datei erneut, um einen Wert zu wählen.',
-    readAsNumber:
-      '„{ $column }“ wird als Zahl gelesen, aus „{ $cell }“ wird also { $number }. keepText=true oder --keep-text behält den Text.',
+    readAsNumber: '„{ $column }“ wird als Zahl gelesen, aus „{ $cell }“ wird also { $number }.',
     unitKept:
       '„{ $column }“ enthält sowohl { $other } als auch { $unit }. Neue Werte wie „{ $cell }“ werden deshalb als Text importiert.',
     unitDropped:

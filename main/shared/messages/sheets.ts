@@ -88,8 +88,7 @@ export const t = translator('sheets', {
     '"{ $column }" is imported as text in new rows because of "{ $cell }". Use the "amounts" option to import it as numbers.',
   textColumn:
     '"{ $column }" is a text column, so amounts such as "{ $cell }" are imported as text. Change the column type to import them as numbers.',
-  textBarcode:
-    '"{ $column }" is imported as text because values such as "{ $cell }" look like barcodes. To import numbers, declare it as a number column first.',
+  textBarcode: '"{ $column }" is imported as text because values such as "{ $cell }" look like barcodes.',
   currencyUnknown: 'The currency of "{ $column }" is unknown: "{ $sign }" could mean { $codes }.',
   formulaResults:
     '"{ $column }" has formulas. Their results are imported as fixed values. To keep calculating, add a formula column.',
@@ -118,8 +117,7 @@ export const t = translator('sheets', {
     '"{ $column }" has "{ $stored }" in the table, which may be newer than "{ $cell }" in the file. Use onConflict or --on-conflict with keep or overwrite.',
   changedInPreview:
     '"{ $column }" was changed to "{ $stored }" after the preview, and the file has "{ $cell }". Import the file again to choose a value.',
-  readAsNumber:
-    '"{ $column }" is read as numbers, so "{ $cell }" becomes { $number }. Use keepText=true or --keep-text to keep the text.',
+  readAsNumber: '"{ $column }" is read as numbers, so "{ $cell }" becomes { $number }.',
   unitKept: '"{ $column }" has both { $other } and { $unit }, so new values such as "{ $cell }" are imported as text.',
   unitDropped:
     '"{ $column }" has both { $other } and { $unit }, but "{ $cell }" is imported as { $number } without conversion.',

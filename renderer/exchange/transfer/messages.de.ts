@@ -235,8 +235,8 @@ export default {
       *[other] { $count } weitere Zeilen werden geändert.
     }`,
     totalQuestion: `{ $count ->
-      [one] Zeile { $rows } sieht aus wie die Summe der Zeilen darüber.
-     *[other] Die Zeilen { $rows } sehen aus wie Summen der Zeilen darüber.
+      [one] Zeile { $rows } sieht aus wie eine Summe.
+     *[other] Die Zeilen { $rows } sehen aus wie Summen.
     }`,
     skipTotal: `{ $count ->
       [one] Zeile überspringen

@@ -232,8 +232,8 @@ export const t = translator('transfer', {
     *[other] { $count } more rows will change.
   }`,
   totalQuestion: `{ $count ->
-    [one] Row { $rows } looks like the total of the rows above it.
-   *[other] Rows { $rows } look like totals of the rows above them.
+    [one] Row { $rows } looks like a total.
+   *[other] Rows { $rows } look like totals.
   }`,
   skipTotal: `{ $count ->
     [one] Skip row

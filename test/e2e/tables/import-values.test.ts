@@ -52,6 +52,8 @@ test('a teammate sees the values of an imported list as they were written', TIME
   await drop(page, 'Stock.csv', STOCK);
   await dialog.getByText('Rows 4, 6 look like totals').waitFor();
   await dialog.getByText('3 new rows').waitFor();
+  await dialog.getByText('so "1,50" becomes 1.5.').waitFor();
+  await dialog.getByText('look like barcodes.').waitFor();
   assert.ok(await page.getByTestId('sheet-import').isDisabled());
   await page.getByRole('radio', { name: 'SEK' }).check();
   await soon(async () =>

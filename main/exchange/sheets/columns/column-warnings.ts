@@ -125,7 +125,10 @@ export function mixedAmountWarning(column: Column, rows: readonly TableRow[]): S
 
 export function barcodeWarning(column: Column, rows: readonly TableRow[]): SheetWarning | undefined {
   const [first] = filledIn(column, rows);
-  return first && leftAsText(column, first, 'textBarcode');
+  const warning = first && leftAsText(column, first, 'textBarcode');
+  return (
+    warning && { ...warning, message: `${warning.message} To import numbers, declare it as a number column first.` }
+  );
 }
 
 /** Names the first formula of a column, since a record stores only its result. */
@@ -186,7 +189,8 @@ export function currencyWarning(column: Column, open: OpenSign | undefined): She
 
 function readAsNumber(column: Column, { row, text }: Omit<Filled, 'cell'>, json: string): SheetWarning {
   const phrase = t.phrase('readAsNumber', { column: column.name, cell: text, number: String(Number(json)) });
-  return columnWarning(column, row, 'READ_AS_NUMBER', phrase);
+  const hint = 'Use keepText=true or --keep-text to keep the text.';
+  return { ...columnWarning(column, row, 'READ_AS_NUMBER', phrase), message: `${phrase.text} ${hint}` };
 }
 
 /** Names each spelling that is read as a choice in another letter case, since `MW` is not `mW`. */
