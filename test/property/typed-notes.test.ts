@@ -4,7 +4,7 @@
  */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { insertNewlineAndIndent } from '@codemirror/commands';
+import { deleteCharBackward, insertNewlineAndIndent } from '@codemirror/commands';
 import { EditorState, type StateCommand } from '@codemirror/state';
 import { keymap } from '@codemirror/view';
 import { shownTextOf } from '../../main/shared/links/shown-text.ts';
@@ -34,23 +34,55 @@ const OPERATORS = [
 const NAMES = words('nas _raw a_b_ __init__ * ** *.* ~tmp $x #1 [1] (2) . .. copy; &amp; !');
 const OTHERS = [
   ...words('>5 >=3 >>2 <10 +3 -2 #4 ^2 ~5 ~~~ == = -- ==> <== a[i](x) m[[1]] ![1] &copy; &#8364; <br> <b> <p <!-- \\'),
+  ...['[Anna]: ok', '[1]: 12€', '2**a**x**b**', 'src/**/a/**/b', '가로*세로*높이'],
   ...['+ 3', '3.-5.', '1.5.2027', '10:30', '5*', '*1', '5 # 6 #', 'Anna <a_b@example.org>', '_a_@example.org'],
   ...words('a*b*c@example.org https://example.org/_a_/*?b=1&copy; www.example.org/a\\_b'),
 ];
 const SIGNS = [...'!"#$%&\'()*+,-./:;<=>?@[\\]^_`{|}~'];
+const DETOURS = [...Array.from({ length: 14 }, () => ''), '←→', 'q⌫'];
 const MARKS = words('* ** _ __ ~~ == `');
 
 /** The manual's rule, read generously from the text alone. The generator discards a line that may meet it by chance. */
 const ON_PURPOSE = [
-  /^(?:[-*]|>+|#{1,6}|\d+[.)]|\[.*\]:|\[[ x]?\])(?: |$)/,
+  /^(?:[-*]|>+|#{1,6}|\d+[.)]|\[\^.*\]:|\[[ x]?\])(?: |$)/,
   /^(?:```|[-*_ ]{3,}$|[-:| ]*\|[-:| ]*$)/,
-  /(?:^| )[([{"']*([*_~=`]).*\1[)\]}"'.,;:!?]*(?: |$)/,
-  /(?:^| )[([{"']*(?:!?\[.*(?:\]\]|\]\(.*\))|<https:.*>)[)\]}"'.,;:!?]*(?: |$)/,
+  /^\[.*\]: +\S*(?:[:/#]|\.[a-z])/,
+  /(?:^| )[([{"']*([*_]|~~|==)(?=\S).*\1[)\]}"'.,;:!?]*(?: |$|'s|[-/,+&]?[*~=`[])/,
+  /(?:^| |\p{L}[-:,])[([{"']*(?:(\*\*|~~|==)(?=\S).*\1(?![a-z\d(])|`.*`)/u,
+  /(?:^|[-:,/' ])[([{"']*(?:!?\[.*(?:\]\]|\]\(.*\))|<https:.*>)/,
   / \^[a-z][a-z\d-]*$|^\^[a-z]/,
 ];
 
 /** A text, and what a reader must see of it. */
 type Sample = readonly [source: string, shown: string];
+
+/** Markdown on purpose, which must be stored byte for byte. */
+const DELIBERATE: readonly Sample[] = [
+  ['[docs](https://example.org)', 'docs'],
+  ['[docs](https://example.org)—read', 'docs—read'],
+  ['[[Plan]]', 'Plan'],
+  ["[[Anna]]'s", "Anna's"],
+  ["l'[[Atelier]]", "l'Atelier"],
+  ['[[A]]/[[B]],[[C]]', 'A/B,C'],
+  ['Link:[[Plan]]', 'Link:Plan'],
+  ['see—[[Plan]]—now', 'see—Plan—now'],
+  ['`npm test`', 'npm test'],
+  ['`2*3*4`', '2*3*4'],
+  ['`C:\\dir\\_old`', 'C:\\dir\\_old'],
+  ['`a`/`b`', 'a/b'],
+  ['`id`s', 'ids'],
+  ['**bold**', 'bold'],
+  ['**Anna**/**Ben**', 'Anna/Ben'],
+  ['*a*-*b*', 'a-b'],
+  ['**Ringleaf**-Team', 'Ringleaf-Team'],
+  ['**12**€ **5**%', '12€ 5%'],
+  ['👉**Go**✅', '👉Go✅'],
+  ['**중요**합니다 [[Plan]]을', '중요합니다 Plan을'],
+  ['**यह**। *مهم*،', 'यह। مهم،'],
+  ['2024年**重要**です', '2024年重要です'],
+  ['API的**重要**说明', 'API的重要说明'],
+  ['第1章[[計画]]を', '第1章計画を'],
+];
 
 /** Stored notes, as this editor and others write them. `¦` marks where text is entered within a line. */
 const WITHIN: readonly Sample[] = [
@@ -126,23 +158,31 @@ class Writer {
       : [line, line];
   }
 
+  /** The keys for a text, with a cursor move there and back, or a typo and its Backspace. */
+  keysFor(text: string): string {
+    return Array.from(text, (sign) => sign + (sign === '\n' ? '' : this.pick(DETOURS))).join('');
+  }
+
   date(): Sample {
     const line = `${this.pick(words('1 1 2 3 4 03 28'))}${this.pick(words('. . . )'))} Mai ${this.plainLine()}`;
     return [line, line];
   }
 }
 
-function pressEnter(state: EditorState): EditorState {
+function pressBound(state: EditorState, name: string, fallback: StateCommand): EditorState {
   const bindings = state.facet(keymap).flat();
-  const commands = bindings.filter(({ key }) => key === 'Enter').map(({ run }) => run as StateCommand);
+  const commands = bindings.filter(({ key }) => key === name).map(({ run }) => run as StateCommand);
   let next = state;
-  [...commands, insertNewlineAndIndent].some((run) => run({ state, dispatch: (done) => (next = done.state) }));
+  [...commands, fallback].some((run) => run({ state, dispatch: (done) => (next = done.state) }));
   return next;
 }
 
 function press(state: EditorState, key: string): EditorState {
-  if (key === '\n') return pressEnter(state);
+  if (key === '\n') return pressBound(state, 'Enter', insertNewlineAndIndent);
+  if (key === '⌫') return pressBound(state, 'Backspace', deleteCharBackward as StateCommand);
   const { head } = state.selection.main;
+  const anchor = { '←': head - 1, '→': head + 1, '⇱': 0, '⇲': state.doc.length }[key];
+  if (anchor !== undefined) return state.update({ selection: { anchor }, filter: false }).state;
   const shorthand = typedRule(state, head, head, key) ?? typedTick(state, head, head, key);
   return state.update(shorthand ?? { ...state.replaceSelection(key), userEvent: 'input.type' }).state;
 }
@@ -184,6 +224,11 @@ function isEscaped(stored: string, written: string): boolean {
   return at === written.length;
 }
 
+function stateAt(before: string, after = ''): EditorState {
+  const selection = { anchor: before.length };
+  return parsed(EditorState.create({ doc: before + after, selection, extensions: EXTENSIONS }));
+}
+
 function trial(writer: Writer, way: keyof typeof WAYS): void {
   const isBeside = writer.pick([true, false]);
   const [note, noteShown] = writer.pick(isBeside ? BESIDE : WITHIN);
@@ -193,13 +238,9 @@ function trial(writer: Writer, way: keyof typeof WAYS): void {
   else if (isBeside && !/^[-\d]/m.test(`${note}\n${lines[0]?.[0]}`)) lines.push(writer.line(true));
   const [text = '', shown = ''] = [0, 1].map((side) => lines.map((line) => line[side]).join('\n'));
   const [before = '', after = ''] = note.split('¦');
-  const start = EditorState.create({
-    doc: before + after,
-    selection: { anchor: before.length },
-    extensions: EXTENSIONS,
-  });
-  const stored = WAYS[way](parsed(start), text).doc.toString();
-  const story = `${JSON.stringify(text)} ${way} into ${JSON.stringify(note)} is stored as ${JSON.stringify(stored)}`;
+  const keys = way === 'typed' ? writer.keysFor(text) : text;
+  const stored = WAYS[way](stateAt(before, after), keys).doc.toString();
+  const story = `${JSON.stringify(keys)} ${way} into ${JSON.stringify(note)} is stored as ${JSON.stringify(stored)}`;
   const entered = stored.slice(before.length, stored.length - after.length);
   assert.ok(stored.startsWith(before) && stored.endsWith(after) && isEscaped(entered, text), story);
   const expected = noteShown.replace('¦', () => shown);
@@ -207,8 +248,52 @@ function trial(writer: Writer, way: keyof typeof WAYS): void {
     assert.equal(signsOf(view(stored)), signsOf(expected), `${story}, and the ${name} shows ${view(stored)}`);
 }
 
+/** Deliberate Markdown between two words, also if its end is deleted and typed again. */
+function deliberateTrial(writer: Writer): void {
+  const [source, shown] = writer.pick(DELIBERATE);
+  const signs = [...source];
+  const end = signs.slice(writer.pick([...signs.keys()]));
+  const retyped = '⌫'.repeat(end.length) + end.join('');
+  for (const [way, before, keys] of [
+    ['pasted', 'See ', source],
+    ['typed', 'See ', writer.keysFor(source)],
+    ['typed', `See ${source}`, retyped],
+  ] as const) {
+    const stored = WAYS[way](stateAt(before, ' now'), keys).doc.toString();
+    assert.equal(stored, `See ${source} now`, `${keys} ${way} after ${before} is stored as ${stored}`);
+  }
+  assert.equal(shownTextOf(`# See ${source} now`), `See ${shown} now`);
+}
+
+test('blocks and pictures on purpose are stored as they are entered', () => {
+  const texts = ['![a](a.png)![b](b.png)', '```\n2*3*4\n```', '[a]: https://example.org', '[a]: plans/b.md'];
+  for (const text of texts)
+    for (const enter of Object.values(WAYS)) assert.equal(enter(stateAt(''), text).doc.toString(), text);
+  assert.equal(WAYS.pasted(stateAt(''), '~~~\n2*3*4\n~~~').doc.toString(), '~~~\n2*3*4\n~~~');
+});
+
+for (const [before, keys, stored] of [
+  ['', '`2*3*4⇱a ⇲`', 'a `2*3*4`'],
+  ['Above\n', '`C:\\dir\\_old⇱⇲`', 'Above\n`C:\\dir\\_old`'],
+  ['', '**bold*⇱a ⇲*', 'a **bold**'],
+  ['', '**bold**⇱un', 'un**bold**'],
+  ['Above\n', '-←→ a', 'Above\n- a'],
+  ['', '**a**x**b**', '\\*\\*a\\*\\*x\\*\\*b**'],
+  ['3. Mai', '\n28. Mai', '3. Mai\n28. Mai'],
+  ['1. saw', '\n28. Mai', '1. saw\n2. 28. Mai'],
+] as const)
+  test(`the keys ${JSON.stringify(keys)} after ${JSON.stringify(before)}`, () => {
+    assert.equal(WAYS.typed(stateAt(before), keys).doc.toString(), stored);
+  });
+
+test('a date that is pasted after Enter replaces the automatic number', () => {
+  const state = WAYS.typed(stateAt(''), '3. Mai Lieferung\n');
+  assert.equal(WAYS.pasted(state, '28. Mai Abnahme').doc.toString(), '3. Mai Lieferung\n28. Mai Abnahme');
+});
+
 for (let seed = FIRST; seed <= LAST; seed += 1)
   test(`what is typed or pasted is stored and shown, seed ${seed}`, () => {
     const writer = new Writer(seed);
     for (let count = 0; count < TRIALS; count += 1) trial(writer, count % 2 === 0 ? 'typed' : 'pasted');
+    deliberateTrial(writer);
   });

@@ -60,7 +60,8 @@ function fieldsOf(text: string): readonly Passage[] | undefined {
   if (!('root' in parsed)) return undefined;
   const found: Passage[] = [];
   const collect = (node: SourceNode, field: string | undefined, depth: number): void => {
-    if (node.kind === 'string') found.push({ text: field === BODY_FIELD ? shownTextOf(node.text) : node.text, field });
+    if (node.kind === 'string')
+      found.push({ text: field?.startsWith(BODY_FIELD) ? shownTextOf(node.text) : node.text, field });
     else if (node.kind === 'number') found.push({ text: text.slice(node.from, node.to), field });
     else if (node.kind === 'array' && depth < DEPTH_MAX) for (const part of node.parts) collect(part, field, depth + 1);
     else if (node.kind === 'object' && depth < DEPTH_MAX)

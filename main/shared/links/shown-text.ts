@@ -2,6 +2,7 @@
 import type { SyntaxNode, Tree } from '@lezer/common';
 import { KEY_MARKS, TITLE_SLASH } from '../meaning/rows.ts';
 import type { Span } from '../span.ts';
+import { calloutMarkerOf } from './callout-marker.ts';
 import { decodeEntitiesAndEscapes } from './entities.ts';
 import { frontMatterEnd } from './front-matter.ts';
 import { linkOfSyntaxNode, pictureOf, type Source } from './link-at.ts';
@@ -25,12 +26,11 @@ const HIDDEN: ReadonlySet<string> = new Set([
   'HighlightMark',
   'CodeMark',
   'CodeInfo',
-  'HeaderMark',
-  'QuoteMark',
-  'TaskMarker',
   'HorizontalRule',
   'LinkReference',
 ]);
+/** How far the spaces beside a line's marker are sought. */
+const INDENT_CHARS_MAX = 64;
 /** A text without a match is shown as it is written. */
 const MAY_HAVE_MARKUP = /[\\*_~=`[<>&#|]|^[\s\d.)]*[-+]|^\s*1[.)]/m;
 
@@ -119,8 +119,15 @@ function piecesOf(note: Source, node: SyntaxNode): readonly Piece[] {
       return /^<br\s*\/?>$/i.test(text()) ? showing('\n') : [];
     case 'TableDelimiter':
       return showing('\t');
+    case 'HeaderMark':
+    case 'QuoteMark':
+    case 'TaskMarker':
     case 'ListMark':
-      return node.matchContext(['BulletList', 'ListItem']) ? showing('') : [];
+      return [markerPiece(note, node)];
+    case 'Blockquote': {
+      const marker = calloutMarkerOf(note, node);
+      return marker === null ? [] : [{ from: marker.from, to: marker.to, shown: '' }];
+    }
     case 'OrderedList':
       return Array.from(countedNumbers(note, markersOf(node)), ([at, shown]) => ({ from: at, to: at + 2, shown }));
     case 'FootnoteReference':
@@ -129,6 +136,16 @@ function piecesOf(note: Source, node: SyntaxNode): readonly Piece[] {
     default:
       return linkPieces(note, node);
   }
+}
+
+/** A line's marker is hidden with its indentation and the spaces after it. A number stays. */
+function markerPiece({ doc }: Source, node: SyntaxNode): Piece {
+  const before = doc.sliceString(Math.max(0, node.from - INDENT_CHARS_MAX), node.from);
+  const from = node.from - (/(?<=^|\n)[ \t]*$/.exec(before)?.[0].length ?? 0);
+  if (node.name === 'ListMark' && node.matchContext(['OrderedList', 'ListItem']))
+    return { from, to: node.from, shown: '' };
+  const spaces = /^[ \t]*/.exec(doc.sliceString(node.to, node.to + INDENT_CHARS_MAX))?.[0].length ?? 0;
+  return { from, to: node.to + spaces, shown: '' };
 }
 
 /** A link shows its words. A picture is found by its description. */

@@ -18,7 +18,9 @@ export interface Origins {
   isAdded(at: number): boolean;
   /** The sign belonged to a node of this name before the user began to type. */
   wasMarkup(at: number, name: string): boolean;
-  /** The sign belonged to such a node then or before the last keystroke, or a command has inserted it. */
+  /** The sign belonged to a mark of a pair then, and the pair's other mark still exists. */
+  hasPartner(at: number): boolean;
+  /** The sign belonged to a node of this name then or before the last keystroke, or a command has inserted it. */
   isKept(at: number, name: string): boolean;
 }
 
@@ -36,11 +38,27 @@ const HTML_BLOCKS: ReadonlySet<string> = new Set(['HTMLBlock', 'CommentBlock', '
 /** These nodes show a backslash as it is stored. */
 const VERBATIM: ReadonlySet<string> = new Set(['URL', 'HTMLTag', 'Comment', 'ProcessingInstruction']);
 
-/** Whitespace, a line break in a cell, or a character of a script that has no spaces between words. */
-const GAP = String.raw`\s|<br>|[\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Myanmar}，：；！？]`;
-/** In a script without spaces, a letter after an amount is its unit: `12円*3`. */
-const WORD_START = new RegExp(String.raw`(?:^|(?<![!-~\p{N}])(?:${GAP})|\s|<br>)[\p{Ps}\p{Pi}\p{Pf}"'¿¡]*$`, 'u');
-const WORD_END = new RegExp(String.raw`^[\p{Pe}\p{Pi}\p{Pf}"'.,;:!?…]*(?:$|${GAP}|\[\^)`, 'u');
+/** A character of a script that has no spaces between words. */
+const UNSPACED = String.raw`[\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Myanmar}，：；！？]`;
+/** What separates words in any script. `<br>` is a line break in a cell. */
+const GAP = String.raw`\s|<br>|[–—\p{Emoji_Presentation}]|\uFE0F`;
+const OPENERS = String.raw`[\p{Ps}\p{Pi}\p{Pf}"'¿¡]*$`;
+const WORD_START = new RegExp(`(?:^|${GAP}|${UNSPACED})${OPENERS}`, 'u');
+/** In a script without spaces, a letter between an amount and an operand is a unit: `12円*3`. */
+const UNIT = new RegExp(String.raw`[!-~\p{N}]${UNSPACED}${OPENERS}`, 'u');
+const OPERAND = /^(?:\P{L}|[a-z](?![a-z]))/iu;
+/** The English `'s` follows a word without a space. */
+const WORD_END = new RegExp(String.raw`^[\p{Pe}\p{Pi}\p{Pf}\p{Term}"'…]*(?:$|${GAP}|${UNSPACED}|\[\^)|^['’]s\b`, 'u');
+/** Sums and paths seldom have these marks at the start of a word, so they may also enclose a part of a compound. */
+const DISTINCT_MARK = /^(?:\*\*|~~|==|`+)$/;
+const COMPOUND_START = /\p{L}[-:,]$/u;
+/** A Korean particle follows its word without a space. */
+const COMPOUND_END = /^\p{sc=Hangul}|^(?![\p{L}\p{N}(]|[-.,]\d)/u;
+const LINK_START = /[-:,/'’]$/;
+/** What may stand between two pairs, as in `**Anna**`, a slash and `**Ben**`. */
+const JOINT = /^[-/,+&]?$/;
+/** The target of a link's definition: an address, a path or a heading. */
+const TARGET = /^(?:<|[a-z][a-z+.-]+:\S|\.{0,2}\/\S|#\p{L})|\S\.[a-z]{2}/iu;
 const FIRST_WORD = /^\S*?[\p{L}\p{N}\p{Sc}\p{So}]/u;
 /** How far the edge of a word is sought beside a mark. */
 const EDGE_CHARS_MAX = 32;
@@ -74,7 +92,7 @@ export class Accidents {
 
   #check(node: SyntaxNode): void {
     const { name, from } = node;
-    if (PAIRS.has(name)) this.#checkPair(node);
+    if (isPair(node)) this.#checkPair(node);
     else if (VERBATIM.has(name) && offsetsOf(node).some((at) => this.#origins.isAdded(at))) this.#undoVerbatim(node);
     else if (name === 'Escape' || name === 'HardBreak') this.#checkBackslash(node);
     else if (name === 'HorizontalRule') this.#checkRule(node);
@@ -101,13 +119,24 @@ export class Accidents {
       case 'HeaderMark':
         return from > (parent?.from ?? from);
       case 'CodeMark':
-        return from === parent?.from && text(1) === '~';
+        return from === parent?.from && text(1) === '~' && !this.#isWholeFence(parent);
       case 'LinkReference':
+        return /^[^\]]*\]:\S/.test(text()) || !TARGET.test(this.#textOf(node.getChild('URL') ?? node));
       case 'FootnoteMark':
         return /^[^\]]*\]:\S/.test(text(to - from + 1));
       default:
         return HTML_BLOCKS.has(name);
     }
+  }
+
+  /** Tildes make code only if both fences and the code are pasted together. */
+  #isWholeFence(block: SyntaxNode): boolean {
+    const fences = block.getChildren('CodeMark').filter(({ from }) => this.#origins.isEntered(from));
+    return fences.length === 2 && block.getChild('CodeText') !== null;
+  }
+
+  #textOf({ from, to }: Span): string {
+    return this.#state.sliceDoc(from, to);
   }
 
   #isNew(at: number, name: string): boolean {
@@ -116,15 +145,14 @@ export class Accidents {
 
   #checkPair(node: SyntaxNode): void {
     const marks = marksOf(node);
-    // A link without an address of its own exists only because the note defines its label.
-    if (marks === undefined || (node.name === 'Link' && node.getChildren('LinkMark').length === 2)) return;
+    if (marks === undefined) return;
     const [opening, closing] = marks;
     const origins = this.#origins;
     const entered = marks.filter((mark) => offsetsOf(mark).some((at) => origins.isEntered(at)));
     if (entered.length === 0 && marks.every(({ from, name }) => origins.isKept(from, name))) return;
     const takesStoredMark =
       marks.some((mark) => offsetsOf(mark).every((at) => origins.isEntered(at))) &&
-      marks.some(({ from, name }) => origins.wasMarkup(from, name));
+      marks.some(({ from, name }) => origins.wasMarkup(from, name) && origins.hasPartner(from));
     const isMailbox = node.name === 'Autolink' && !this.#state.sliceDoc(node.from, node.to).includes('://');
     const fault = takesStoredMark || isMailbox ? opening : this.#misplacedMark(node, opening, closing);
     if (fault === undefined) return;
@@ -141,14 +169,49 @@ export class Accidents {
   #misplacedMark(node: SyntaxNode, opening: SyntaxNode, closing: SyntaxNode): SyntaxNode | undefined {
     const { doc } = this.#state;
     const { from, to } = contentOf(node.parent ?? node);
-    const isWords = !STYLES.has(node.name) || FIRST_WORD.test(doc.sliceString(opening.to, closing.from));
-    if (!this.#startsWord(opening, from) || !isWords || doc.lineAt(node.from).to < node.to) return opening;
-    return WORD_END.test(doc.sliceString(node.to, Math.min(to, node.to + EDGE_CHARS_MAX))) ? undefined : closing;
+    const isStyle = STYLES.has(node.name);
+    const isStart = this.#startsWord(opening, from) || this.#startsPart(node, opening);
+    if (!isStart || (isStyle && !this.#enclosesWords(opening, closing)) || doc.lineAt(node.from).to < node.to)
+      return opening;
+    const after = doc.sliceString(node.to, Math.min(to, node.to + EDGE_CHARS_MAX));
+    if (!isStyle || WORD_END.test(after) || this.#areJoined(node, node.nextSibling)) return undefined;
+    // After a slash, the marks are the wildcard of a path.
+    const mayEndPart =
+      DISTINCT_MARK.test(this.#textOf(closing)) && doc.sliceString(closing.from - 1, closing.from) !== '/';
+    return mayEndPart && COMPOUND_END.test(after) ? undefined : closing;
+  }
+
+  /** False also for the outer marks of two pairs whose inner marks have been escaped. */
+  #enclosesWords(opening: Span, closing: Span): boolean {
+    const content = this.#state.sliceDoc(opening.to, closing.from);
+    const escaped = this.#textOf(opening).replaceAll(/./g, '\\$&');
+    const first = content.indexOf(escaped);
+    const rest = content.slice(first + escaped.length);
+    const spansPairs =
+      first >= 0 && this.#origins.isAdded(opening.to + first) && /^\D/.test(rest) && rest.includes(escaped);
+    return FIRST_WORD.test(content) && !spansPairs;
   }
 
   /** @param start The offset before which no text counts. */
-  #startsWord({ from }: Span, start: number): boolean {
-    return WORD_START.test(this.#state.sliceDoc(Math.max(start, from - EDGE_CHARS_MAX), from));
+  #startsWord({ from, to }: Span, start: number): boolean {
+    const before = this.#state.sliceDoc(Math.max(start, from - EDGE_CHARS_MAX), from);
+    return WORD_START.test(before) && !(UNIT.test(before) && OPERAND.test(this.#state.sliceDoc(to, to + 2)));
+  }
+
+  /** Whether a pair starts a part of a compound, such as `Link:[[Plan]]`. */
+  #startsPart(node: SyntaxNode, opening: Span): boolean {
+    const before = this.#state.sliceDoc(Math.max(0, node.from - 2), node.from);
+    if (this.#areJoined(node.prevSibling, node)) return true;
+    if (DISTINCT_MARK.test(this.#textOf(opening))) return COMPOUND_START.test(before);
+    return !STYLES.has(node.name) && LINK_START.test(before);
+  }
+
+  /** Underscores join nothing, because `_a_/_b_` is a path. */
+  #areJoined(first: SyntaxNode | null, second: SyntaxNode | null): boolean {
+    if (first === null || second === null || second.from - first.to > 1) return false;
+    const mayJoin = (node: SyntaxNode): boolean =>
+      isPair(node) && this.#state.sliceDoc(node.from, node.from + 1) !== '_';
+    return mayJoin(first) && mayJoin(second) && JOINT.test(this.#state.sliceDoc(first.to, second.from));
   }
 
   /** Two dashes in a list item would make a rule with its marker. */
@@ -189,6 +252,11 @@ export class Accidents {
     for (const { from, to } of all)
       if (origins.isEntered(to - 1) || (isCounted && origins.isEntered(from))) this.#marks.push(to - 1);
   }
+}
+
+/** A link without an address of its own is no pair: it exists only if the note defines its label. */
+function isPair(node: SyntaxNode): boolean {
+  return PAIRS.has(node.name) && !(node.name === 'Link' && node.getChildren('LinkMark').length === 2);
 }
 
 function offsetsOf({ from, to }: Span): readonly number[] {

@@ -1,5 +1,6 @@
 /** Recognizes callouts: quotes that begin with `[!type]`, as Obsidian and GitHub write them. */
 import type { SyntaxNode } from '@lezer/common';
+import { calloutMarkerOf } from '../../../main/shared/links/callout-marker.ts';
 import type { Source } from '../../../main/shared/links/link-at.ts';
 
 /** The names are those of the window's colours. */
@@ -14,8 +15,6 @@ export interface Callout {
   readonly label: string;
 }
 
-const MARKER = /^\[!([^[\]|\n]+)(?:\|[^[\]\n]*)?\][+-]?(?:[ \t]+|$)/;
-const MARKER_CHARS_MAX = 200;
 /** All other types are `info`. */
 const TONES: ReadonlyMap<string, Tone> = new Map([
   ...['tip', 'hint', 'success', 'check', 'done'].map((type) => [type, 'ok'] as const),
@@ -24,17 +23,14 @@ const TONES: ReadonlyMap<string, Tone> = new Map([
 ]);
 
 /** Returns `null` for a plain quote. */
-export function calloutOf({ doc }: Source, quote: SyntaxNode): Callout | null {
-  const first = quote.firstChild?.nextSibling;
-  if (first?.name !== 'Paragraph') return null;
-  const [line = ''] = doc.sliceString(first.from, Math.min(first.to, first.from + MARKER_CHARS_MAX)).split('\n');
-  const [marker, written] = MARKER.exec(line) ?? [];
-  if (marker === undefined || written === undefined) return null;
-  const type = written.toLowerCase();
+export function calloutOf(note: Source, quote: SyntaxNode): Callout | null {
+  const marker = calloutMarkerOf(note, quote);
+  if (marker === null) return null;
+  const { from, to, type, hasTitle } = marker;
   return {
     tone: TONES.get(type) ?? 'info',
-    from: first.from,
-    to: first.from + marker.length,
-    label: marker === line ? type.charAt(0).toUpperCase() + type.slice(1) : '',
+    from,
+    to,
+    label: hasTitle ? '' : type.charAt(0).toUpperCase() + type.slice(1),
   };
 }

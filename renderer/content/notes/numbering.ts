@@ -9,11 +9,13 @@ import {
   type ChangeSet,
   type ChangeSpec,
   type Extension,
+  type Text,
   type Transaction,
 } from '@codemirror/state';
 import type { SyntaxNode, Tree } from '@lezer/common';
+import { markersOf } from '../../../main/shared/links/list-numbers.ts';
 import { PARSING_MS_MAX } from './editor-syntax.ts';
-import { isEnter } from './typing-run.ts';
+import { isEnter, isEntering } from './typing-run.ts';
 
 /** A list is renumbered at least this far beyond the cursor. */
 const LIST_CHARS_MAX = 50_000;
@@ -25,6 +27,8 @@ interface Item {
   readonly number: number;
   /** The number of list items around the item. */
   readonly depth: number;
+  /** The number at which its list counts on: 1, or the next number of a list above that text has interrupted. */
+  readonly start: number;
   /** The end of the item's last line. */
   readonly end: number;
 }
@@ -34,6 +38,7 @@ type List = readonly Item[];
 /** An item's place before the edit. */
 interface Former {
   readonly depth: number;
+  readonly start: number;
   /** Its list counted 1, 2, 3 without a gap. */
   readonly counts: boolean;
   /** All items of its list had the number 1, and the page counted them. */
@@ -43,7 +48,7 @@ interface Former {
   readonly index: number;
 }
 
-export const numbering: Extension = EditorState.transactionFilter.of((transaction) => {
+const renumbering = EditorState.transactionFilter.of((transaction) => {
   if (!mayMoveItems(transaction) || isWithinText(transaction)) return transaction;
   const { startState, changes } = transaction;
   // An item beyond the parsed part would pass for a new one.
@@ -72,6 +77,25 @@ export const numbering: Extension = EditorState.transactionFilter.of((transactio
   return added.empty ? transaction : [transaction, { changes: added, sequential: true }];
 });
 
+/** After `3. May` and Enter, an entered `28. ` replaces the automatic `4. `. A list from 1 keeps its number. */
+const ownNumber = EditorState.transactionFilter.of((transaction) => {
+  if (!transaction.docChanged || !isEntering(transaction)) return transaction;
+  const { startState, changes, newDoc } = transaction;
+  const line = startState.doc.lineAt(startState.selection.main.head);
+  const [, lead = '', marker] = /^([ >]*)(\d+[.)] )(?:\d+[.)])?$/.exec(line.text) ?? [];
+  const from = line.from + lead.length;
+  if (marker === undefined || changes.touchesRange(0, from + marker.length - 1) !== false) return transaction;
+  const to = from + marker.length;
+  if (!/^\d{1,9}[.)] /.test(newDoc.sliceString(to, newDoc.lineAt(to).to))) return transaction;
+  const tree = ensureSyntaxTree(startState, line.to, PARSING_MS_MAX);
+  const lists = tree === null ? [] : listsIn(startState, tree, from, to);
+  const list = lists.find((items) => items.slice(1).some((item) => item.from === from));
+  if (list === undefined || counts(list) || list.every(({ number }) => number === 1)) return transaction;
+  return [transaction, { changes: { from, to }, sequential: true }];
+});
+
+export const numbering: Extension = [renumbering, ownNumber];
+
 function mayMoveItems(transaction: Transaction): boolean {
   const isCommand = ['input.indent', 'input.format', 'delete', 'move.line'].some((event) =>
     transaction.isUserEvent(event),
@@ -79,12 +103,13 @@ function mayMoveItems(transaction: Transaction): boolean {
   return transaction.docChanged && (isCommand || isEnter(transaction));
 }
 
-/** True if every change lies after a letter in its line, and so leaves all markers and line breaks alone. */
+/** True if every change lies after a letter in its line, or in a number that is no marker, such as `8.25`. */
 function isWithinText({ changes, startState: { doc } }: Transaction): boolean {
   let isWithin = true;
   changes.iterChanges((from, to, _fromB, _toB, inserted) => {
     const line = doc.lineAt(from);
-    isWithin &&= to <= line.to && inserted.lines === 1 && /\p{L}/u.test(line.text.slice(0, from - line.from));
+    const sign = /^[\s>]*\d+[.)](?:\s|$)/.test(line.text) ? /\p{L}/u : /[\p{L}\d]/u;
+    isWithin &&= to <= line.to && inserted.lines === 1 && sign.test(line.text.slice(0, from - line.from));
   });
   return isWithin;
 }
@@ -102,9 +127,17 @@ function listsIn({ doc }: EditorState, tree: Tree, from: number, to: number): re
   const itemsOf = (list: SyntaxNode): List => {
     let depth = 0;
     for (let node = list.parent; node !== null; node = node.parent) if (node.name === 'ListItem') depth += 1;
+    const start = startOf(doc, list);
     return list.getChildren('ListItem').flatMap(({ firstChild: mark, to: end }) => {
       if (mark === null) return [];
-      return { from: mark.from, to: mark.to - 1, number: Number(doc.sliceString(mark.from, mark.to - 1)), depth, end };
+      return {
+        from: mark.from,
+        to: mark.to - 1,
+        number: Number(doc.sliceString(mark.from, mark.to - 1)),
+        depth,
+        start,
+        end,
+      };
     });
   };
   tree.iterate({
@@ -118,12 +151,26 @@ function listsIn({ doc }: EditorState, tree: Tree, from: number, to: number): re
   return lists;
 }
 
+/** The list's first number if the lists above count up to it from 1, or else 1. */
+function startOf(doc: Text, list: SyntaxNode): number {
+  const numbersIn = (node: SyntaxNode): number[] =>
+    markersOf(node).map(({ from, to }) => Number(doc.sliceString(from, to - 1)));
+  const [start = 1] = numbersIn(list);
+  let next = start;
+  for (let above = list.prevSibling; above !== null && next > 1; above = above.prevSibling)
+    for (const number of above.name === 'OrderedList' ? numbersIn(above).toReversed() : []) {
+      next -= 1;
+      if (number !== next) return 1;
+    }
+  return next === 1 ? start : 1;
+}
+
 function mapped({ to }: Item, changes: ChangeSet): number | null {
   return changes.mapPos(to, 1, MapMode.TrackAfter);
 }
 
 function counts(list: List): boolean {
-  return list.every(({ number }, index) => number === index + 1);
+  return list.every(({ number, start }, index) => number === start + index);
 }
 
 /** The changes that give each remaining item its former digits. */
@@ -148,7 +195,7 @@ function restoredStarts(before: readonly List[], changes: ChangeSet): readonly C
     if (item === undefined || index === 0 || !counts(list)) return [];
     const to = changes.mapPos(item.to, 1);
     const isWhole = changes.mapPos(item.from, 1, MapMode.TrackAfter) === to - (item.to - item.from);
-    return isWhole ? { from: to - (item.to - item.from), to, insert: '1' } : [];
+    return isWhole ? { from: to - (item.to - item.from), to, insert: String(item.start) } : [];
   });
 }
 
@@ -158,9 +205,9 @@ function formersOf(before: readonly List[], changes: ChangeSet): ReadonlyMap<num
   for (const list of before) {
     const siblings = list.map((item) => mapped(item, changes));
     const kind = { counts: counts(list), repeats: list.length > 1 && list.every(({ number }) => number === 1) };
-    for (const [index, { depth }] of list.entries()) {
+    for (const [index, { depth, start }] of list.entries()) {
       const at = siblings[index] ?? null;
-      if (at !== null) formers.set(at, { ...kind, depth, siblings, index });
+      if (at !== null) formers.set(at, { ...kind, depth, start, siblings, index });
     }
   }
   return formers;
@@ -185,7 +232,7 @@ function numbersOf(
     else {
       // A list that text has split in two keeps counting.
       const earlier = former.siblings.slice(0, former.index).filter((at) => at !== null && depths.get(at) === depth);
-      numbers.push(1 + earlier.length);
+      numbers.push((former.depth === depth ? former.start : 1) + earlier.length);
     }
   }
   return numbers;

@@ -5,6 +5,7 @@
 import { ensureSyntaxTree, indentService, syntaxTree } from '@codemirror/language';
 import {
   EditorState,
+  MapMode,
   RangeSet,
   type ChangeDesc,
   type ChangeSet,
@@ -16,7 +17,7 @@ import type { SyntaxNode, Tree } from '@lezer/common';
 import type { Span } from '../../../main/shared/span.ts';
 import { Accidents, type Origins } from './accidents.ts';
 import { PARSING_MS_MAX } from './editor-syntax.ts';
-import { isTextEdit, mapRun, plainPaste, runAfter, setEscapes, typingRun, type Run } from './typing-run.ts';
+import { isTextEdit, mapOffsets, mapRun, plainPaste, runAfter, setEscapes, typingRun, type Run } from './typing-run.ts';
 
 /** An escape changes how the rest of its paragraph parses, so escapes are added in rounds. Each halves the marks. */
 const ROUNDS_MAX = 48;
@@ -31,6 +32,21 @@ const escaping = EditorState.transactionFilter.of((transaction) => {
   const changes = changesBetween(transaction.state, run.escapes, escaped);
   if (changes.empty) return transaction;
   return [transaction, { changes, sequential: true }, { effects: setEscapes.of(escaped), sequential: true }];
+});
+
+/** Code and the name of a note would show the hidden backslashes of the text that their closing mark encloses. */
+const unescaping = EditorState.transactionFilter.of((transaction) => {
+  const { startState, changes, newDoc, newSelection } = transaction;
+  const { head } = newSelection.main;
+  if (!transaction.isUserEvent('input.type') || !/[`\]]/.test(newDoc.sliceString(head - 1, head))) return transaction;
+  const line = startState.doc.lineAt(startState.selection.main.head);
+  const hidden = mapOffsets(escapesIn(startState, line), changes);
+  if (hidden.length === 0) return transaction;
+  const { state } = transaction;
+  const pair = ensureSyntaxTree(state, newDoc.lineAt(head).to, PARSING_MS_MAX)?.resolve(head, -1).parent;
+  if (pair?.to !== head || !['InlineCode', 'NoteLink', 'NotePicture'].includes(pair.name)) return transaction;
+  const enclosed = hidden.filter((at) => pair.from < at && at < head);
+  return [transaction, { changes: removal(state, enclosed), sequential: true }];
 });
 
 /** The changes from one list of backslashes to another. A backslash that stays is no change. */
@@ -113,8 +129,17 @@ function originsOf(run: Run, previous: Tree, changes: ChangeDesc): Origins {
     isEntered: (at) => spanAt(run.entered, at) !== undefined,
     isAdded: (at) => added.has(at),
     wasMarkup,
+    hasPartner: (at) => hasPartner(run, at),
     isKept: (at, name) => spanAt(run.made, at) !== undefined || wasJustMarkup(at, name) || wasMarkup(at, name),
   };
+}
+
+function hasPartner({ base, changes }: Run, at: number): boolean {
+  const mark = base.resolve(changes.invertedDesc.mapPos(at, 1), 1);
+  const { firstChild, lastChild } = mark.parent ?? {};
+  const partner = firstChild?.from === mark.from ? lastChild : firstChild;
+  const survives = (sign: number): boolean => changes.mapPos(sign, 1, MapMode.TrackAfter) !== null;
+  return partner !== null && partner !== undefined && survives(partner.from) && survives(partner.to - 1);
 }
 
 /** Looks a sign of the present text up in an earlier syntax tree. */
@@ -182,4 +207,5 @@ const wholeEscapes = EditorView.atomicRanges.of(({ state, viewport }) =>
 /** Enter keeps the line's indentation. The HTML parser would indent the line after a `<b>`. */
 const plainIndentation = indentService.of(() => null);
 
-export const typedText: Extension = [typingRun, escaping, afterComposition, plainIndentation, wholeEscapes];
+/** Transaction filters run from last to first. */
+export const typedText: Extension = [typingRun, unescaping, escaping, afterComposition, plainIndentation, wholeEscapes];

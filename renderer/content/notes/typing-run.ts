@@ -1,6 +1,14 @@
-/** Tracks the text that the user has entered since Enter or the cursor's last move, and the backslashes that it has received. */
+/** Tracks the text that the user has entered in one place since Enter, and the backslashes that it has received. */
 import { ensureSyntaxTree, syntaxTree } from '@codemirror/language';
-import { Annotation, MapMode, StateEffect, StateField, Transaction, type ChangeDesc } from '@codemirror/state';
+import {
+  Annotation,
+  MapMode,
+  StateEffect,
+  StateField,
+  Transaction,
+  type ChangeDesc,
+  type EditorState,
+} from '@codemirror/state';
 import type { Tree } from '@lezer/common';
 import type { Span } from '../../../main/shared/span.ts';
 import { PARSING_MS_MAX } from './editor-syntax.ts';
@@ -15,6 +23,8 @@ export interface Run {
   readonly made: readonly Span[];
   /** The offsets of the added backslashes. */
   readonly escapes: readonly number[];
+  /** Where the cursor was before it moved within its line. Typing there continues the run. */
+  readonly leftAt?: number | undefined;
 }
 
 /** Marks a paste of plain text, which counts as typing. */
@@ -36,7 +46,7 @@ export function isEnter(transaction: Transaction): boolean {
   return transaction.annotation(Transaction.userEvent) === 'input';
 }
 
-function isEntering(transaction: Transaction): boolean {
+export function isEntering(transaction: Transaction): boolean {
   const isPaste = transaction.annotation(plainPaste) === true;
   return isPaste || transaction.isUserEvent('input.type') || transaction.isUserEvent('input.replace');
 }
@@ -49,7 +59,7 @@ export function isTextEdit(transaction: Transaction): boolean {
 /** The run after a transaction, without the transaction's own escapes. */
 export function runAfter(run: Run | null, transaction: Transaction): Run | null {
   const { startState, changes, docChanged, newSelection } = transaction;
-  if (!docChanged) return newSelection.eq(startState.selection) ? run : null;
+  if (!docChanged) return newSelection.eq(startState.selection) ? run : runAfterMove(run, transaction);
   const isEdit = isTextEdit(transaction);
   if (!isEdit && !transaction.isUserEvent('input.format')) {
     const isChanged = run?.entered.some(({ from, to }) => to - from > 1 && changes.touchesRange(from + 1, to - 1));
@@ -61,19 +71,33 @@ export function runAfter(run: Run | null, transaction: Transaction): Run | null 
     end = toA;
     inserted.push({ from, to });
   });
-  const next =
-    run !== null && isEdit
-      ? mapRun(fromOffset(run, startState.doc.lineAt(end).from), changes)
-      : {
-          base: ensureSyntaxTree(startState, startState.doc.lineAt(end).to, PARSING_MS_MAX) ?? syntaxTree(startState),
-          changes: changes.desc,
-          entered: [],
-          made: [],
-          escapes: [],
-        };
+  const line = startState.doc.lineAt(end);
+  const earlier = run !== null && isEdit ? fromOffset(run, line.from) : undefined;
+  const { head, empty } = startState.selection.main;
+  const isContinued = earlier !== undefined && (earlier.leftAt === undefined || (empty && earlier.leftAt === head));
+  const begun = isContinued ? earlier : newRun(startState, line.to, earlier?.escapes ?? []);
+  const next = mapRun({ ...begun, leftAt: undefined }, changes);
   return isEntering(transaction)
     ? { ...next, entered: joined([...next.entered, ...inserted]) }
     : { ...next, made: joined([...next.made, ...inserted]) };
+}
+
+function runAfterMove(run: Run | null, { startState, newSelection }: Transaction): Run | null {
+  const { head } = startState.selection.main;
+  const { from, to } = startState.doc.lineAt(head);
+  const isOnLine = from <= newSelection.main.from && newSelection.main.to <= to;
+  return run !== null && isOnLine ? { ...run, leftAt: run.leftAt ?? head } : null;
+}
+
+/** @param escapes The backslashes of the line's previous run. Its markup is settled, but these are still chosen anew. */
+function newRun(state: EditorState, parsedTo: number, escapes: readonly number[]): Run {
+  return {
+    base: ensureSyntaxTree(state, parsedTo, PARSING_MS_MAX) ?? syntaxTree(state),
+    changes: state.changes().desc,
+    entered: escapes.map((at) => ({ from: at + 1, to: at + 2 })),
+    made: [],
+    escapes,
+  };
 }
 
 /** The earlier lines of a paste are settled, so that a keystroke costs no more than its line. */
@@ -84,7 +108,7 @@ function fromOffset(run: Run, start: number): Run {
   return { ...run, entered, escapes: run.escapes.filter((at) => at >= start) };
 }
 
-export function mapRun({ base, changes, entered, made, escapes }: Run, by: ChangeDesc): Run {
+export function mapRun({ base, changes, entered, made, escapes, leftAt }: Run, by: ChangeDesc): Run {
   const kept: (readonly [from: number, to: number, shift: number])[] = [];
   by.iterGaps((from, fromB, length) => kept.push([from, from + length, fromB - from]));
   const mapSpans = (spans: readonly Span[]): readonly Span[] => {
@@ -102,11 +126,12 @@ export function mapRun({ base, changes, entered, made, escapes }: Run, by: Chang
     changes: changes.composeDesc(by),
     entered: joined(mapSpans(entered)),
     made: joined(mapSpans(made)),
+    leftAt: leftAt === undefined ? undefined : by.mapPos(leftAt),
     escapes: mapSpans(escapes.map((from) => ({ from, to: from + 1 }))).map(({ from }) => from),
   };
 }
 
-function mapOffsets(offsets: readonly number[], changes: ChangeDesc): readonly number[] {
+export function mapOffsets(offsets: readonly number[], changes: ChangeDesc): readonly number[] {
   return offsets.flatMap((at) => changes.mapPos(at, 1, MapMode.TrackAfter) ?? []);
 }
 

@@ -117,13 +117,15 @@ test('the toolbar and shortcuts change the cell or nothing', TIMEOUT, async () =
   await page.keyboard.type('see ');
   await page.keyboard.press('Control+i');
   await page.keyboard.type('[[saw');
-  await page.locator('.cm-tooltip-autocomplete').getByText('saws', { exact: true }).waitFor();
+  // The list ignores Enter for 75 ms after it opens. While it is outdated, the cell takes the key.
+  const list = page.locator('.cm-tooltip-autocomplete:not(.cm-tooltip-autocomplete-disabled)');
+  const saws = list.getByRole('option', { selected: true }).getByText('saws', { exact: true });
+  await saws.waitFor();
+  const openedBy = await page.evaluate(() => Date.now());
   await screenshotThemes(page, 'cell-completion');
-  // The list ignores Enter for a moment after it opens.
-  await soon(async () => {
-    await page.keyboard.press('Enter');
-    assert.equal(await page.locator('.cm-tooltip-autocomplete').count(), 0);
-  });
+  await page.waitForFunction((time) => Date.now() > time + 75, openedBy);
+  await saws.waitFor();
+  await page.keyboard.press('Enter');
   await becomes('| [red](url) lamp | see *[[saws]]* |');
   await close(opened);
 });

@@ -5,7 +5,9 @@ import type { ChangeSpec, EditorState, Text } from '@codemirror/state';
 import type { SyntaxNode, Tree } from '@lezer/common';
 import { ShownText } from '../../../../main/shared/links/shown-text.ts';
 import { targetsIn } from '../../../../main/shared/links/target-places.ts';
+import { toWritten } from '../../../../main/shared/markdown-table.ts';
 import { overlaps, type Span } from '../../../../main/shared/span.ts';
+import { isInCell } from '../../../content/notes/commands.ts';
 import { PARSING_MS_MAX } from '../../../content/notes/editor-syntax.ts';
 import { hidesMarkup } from '../../../content/notes/hides-markup.ts';
 import { findPattern } from '../../../content/text/find-pattern.ts';
@@ -114,13 +116,26 @@ export function replacementsOf(
   if (tree === undefined)
     return matches.map((match) => ({ match, changes: { from: match.from, to: match.to, insert } }));
   const targets = targetsIn(state.doc.toString()).toSorted((a, b) => a.from - b.from);
+  const inCell = toWritten(insert);
   let next = 0;
   return matches.flatMap((match) => {
     while ((targets[next]?.to ?? Infinity) <= match.from) next += 1;
     const target = targets[next];
-    const changes = target !== undefined && overlaps(target, match) ? undefined : replacing(tree, match, insert);
+    if ((target !== undefined && overlaps(target, match)) || harmsNumber(state, tree, match)) return [];
+    const changes = replacing(tree, match, inCell !== insert && isInCell(state, match) ? inCell : insert);
     return changes === undefined ? [] : { match, changes };
   });
+}
+
+/** Whether the match is only the `.` or the space after an item's number, or has a number that is counted and not stored. */
+function harmsNumber(state: EditorState, tree: Tree, match: Match): boolean {
+  const mark = [tree.resolveInner(match.from, 1), tree.resolveInner(match.from, -1)].find(
+    ({ name }) => name === 'ListMark',
+  );
+  if (mark === undefined) return false;
+  const isCounted =
+    state.sliceDoc(mark.from, mark.to - 1) === '1' && match.shown !== state.sliceDoc(match.from, match.to);
+  return isCounted || (match.from >= mark.to - 1 && match.to <= mark.to + 1);
 }
 
 /** Keeps the marks of formatting that continues beside the match, and puts the replacement inside them. */

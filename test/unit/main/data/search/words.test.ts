@@ -140,8 +140,10 @@ test('a hit shows the matching line and field', () => {
 
 test('a note and a body are searched and quoted as they are shown', () => {
   const note = '# Mix\r\n\r\n- [x] 8\\*2.5 un**believ**able, see [the plan](secret.md) and [[Shop/Glue]]';
-  const body = text(JSON.stringify({ ringleaf_body: note }), 'application/json');
-  for (const value of [text(note, 'text/markdown'), body]) {
+  const bodies = ['ringleaf_body', 'ringleaf_body_2'].map((field) =>
+    text(JSON.stringify({ [field]: note }), 'application/json'),
+  );
+  for (const value of [text(note, 'text/markdown'), ...bodies]) {
     const snippetOf = (words: string): string | undefined => findIn('a', [value], splitQueryWords(words))?.snippet;
     assert.equal(snippetOf('unbelievable'), '8*2.5 unbelievable, see the plan and Glue');
     assert.equal(snippetOf('secret'), undefined);

@@ -43,6 +43,13 @@ test('numbers follow when a line is deleted, moved or added', () => {
   assert.equal(edited(insertNewlineContinueMarkup, `${eight}|\n9. b\n   - c`), `${eight}\n9. \n10. b\n    - c`);
 });
 
+test('a list that continues after a paragraph keeps counting', () => {
+  const above = '1. a\n2. b\n\nText\n\n';
+  assert.equal(edited(insertNewlineContinueMarkup, `${above}3. c|\n4. d`), `${above}3. c\n4. \n5. d`);
+  assert.equal(edited(remove, `${above}|3. c\n|4. d`), `${above}3. d`);
+  assert.equal(edited(remove, `${above}|4. Mai\n|5. Mai`), `${above}5. Mai`);
+});
+
 test('chosen numbers stay, and only the user’s own edits renumber', () => {
   assert.equal(edited(replace('x', 'input.type'), '1. a|\n1. b\n7. c\n\nd\n\n3. e'), '1. ax\n1. b\n7. c\n\nd\n\n3. e');
   assert.equal(edited(insertNewlineContinueMarkup, '1. a|\n1. b'), '1. a\n1. \n1. b');

@@ -69,6 +69,17 @@ test('a replacement is shown as typed, and keeps the formatting around it', () =
     assert.equal(replaced(page(doc), text, replacement)[0], expected, doc);
 });
 
+test('replace all keeps markers, counted numbers and cells', () => {
+  for (const [doc, text, replacement, expected] of [
+    ['- a b\n  - [ ] c d\n# e f\n> 1. g h', ' ', '_', '- a_b\n  - [ ] c_d\n# e_f\n> 1. g_h'],
+    ['1. a\n1. b 2\n1. c', '2', '9', '1. a\n1. b 9\n1. c'],
+    ['28. Mai', '28. Mai', '3. Juni', '3. Juni'],
+    ['| a |\n| - |\n| x |\n\nx', 'x', 'p|q', '| a |\n| - |\n| p\\|q |\n\np|q'],
+    ['> [!note] A note', 'note', 'x', '> [!note] A x'],
+  ] as const)
+    assert.equal(replaced(page(doc), text, replacement)[0], expected, doc);
+});
+
 test('replace all keeps the targets of links and pictures', () => {
   const doc =
     'A lamp, ![lamp](lamp%201.jpg), [the lamp](Stock/lamp), [[Lamp]] [[Lamp|a lamp]] https://lamp.org <https://lamp.org>\n\n| lamp |\n| --- |\n| ![[lamp.png]] |';
