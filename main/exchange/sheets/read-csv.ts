@@ -1,12 +1,11 @@
 /** Reads CSV and TSV, whether typed by hand or saved by Excel, LibreOffice or Google Sheets. */
 import { ApiError } from '../../contract/api-error.ts';
-import { readText } from '../../base/formats/charset.ts';
+import { isMostlyText, readText } from '../../base/formats/charset.ts';
 import { essenceOf } from '../../shared/content-type.ts';
 import { createYielder } from '../../base/engine/backoff.ts';
 import { csvRows, LINE_END } from '../../shared/csv/csv-rows.ts';
 import { unescapeFormula } from '../../shared/csv/formula-escape.ts';
 import { asciiTableRows } from './ascii-table.ts';
-import { isGarbled } from './code-page.ts';
 import { findQuotedRows } from './quoted-rows.ts';
 import {
   detectSeparator,
@@ -60,7 +59,7 @@ export async function readCsv(bytes: Uint8Array, contentType: string, options: C
   const declared = SEPARATOR_LINE.exec(content);
   const text = content.slice(declared?.[0].length ?? 0);
   const { charset, isGuess } = reading;
-  const garbled = isGuess && isGarbled(reading.value, bytes) ? { isGarbled: true as const } : {};
+  const garbled = isGuess && !isMostlyText(content) ? { isGarbled: true as const } : {};
   const encoding = charset === 'utf-8' ? {} : { encoding: { charset, isGuess }, ...garbled };
   const named = options.separator ?? declared?.[1] ?? (essenceOf(contentType) === TAB_TYPE ? TAB : undefined);
   const drawn = named === undefined ? asciiTableRows(text) : undefined;

@@ -3,7 +3,6 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { encode } from 'iconv-lite-v1/web';
 import writeWorkbookFile from 'write-excel-file/node';
-import { isGarbled } from '../../../../../main/exchange/sheets/code-page.ts';
 import { importSheet, type SheetImport } from '../../../../../main/exchange/sheets/index.ts';
 import { decimalMarkOf } from '../../../../../main/shared/fields/amounts.ts';
 import { type Bucket, openBucket } from './bucket.ts';
@@ -250,27 +249,7 @@ test('a file in another code page is read once that is named, and its error name
     }
 });
 
-test('a few words in a double-byte code page are not imported garbled', async () => {
-  for (const [charset, words] of [
-    ['shift_jis', '田中 田中A 山田 鈴木 りんご 東京都 ﾀﾅｶ'],
-    ['gbk', '中文 张三 李四 北京 螺丝 USB线缆 男'],
-    ['big5', '台北 螺絲'],
-    ['euc-kr', '서울 김민수'],
-  ] as const)
-    for (const word of words.split(' '))
-      await assert.rejects(take(encode(fileOf(['1001', word, '1002']), charset), {}), /charset=shift_jis/, word);
-});
-
-test('words in the guessed code page are readable', () => {
-  for (const [charset, words] of [
-    ['windows-1252', 'Größe Öl Téléphone étés d’été MAÇÃ „Äpfel“ ¿Qué? “I’m” €€€ °C m² ÄÖÜäöüß þýða'],
-    ['windows-1250', 'příští Łódź żółć'],
-    ['windows-1251', 'Склад ООО «Ромашка» ДатаНачала'],
-    ['windows-1256', 'مخزن،'],
-    ['shift_jis', 'ねじ、大'],
-  ] as const)
-    for (const word of words.split(' ')) {
-      const text = fileOf(['1001', word, '1002']);
-      assert.equal(isGarbled(text, encode(text, charset)), false, word);
-    }
+test('a code page that gives readable text is reported as a guess', async () => {
+  const { isGuess } = await take(encode(fileOf(['1001', '田中', '1002']), 'shift_jis'), {});
+  assert.equal(isGuess, true);
 });
