@@ -155,7 +155,6 @@ export class App {
   #areFoldersPartial = false;
   /** The reported buckets that a listing has already looked for. A report can outlast its bucket. */
   readonly #sought = new Set<string>();
-  /** The folders that have lost keys since they were last checked for content. */
   /** When a partial bucket listing first came back empty. */
   #emptySinceMs: number | undefined;
   /** Coalesced, because an import can write thousands of records before their folder is listed. */
