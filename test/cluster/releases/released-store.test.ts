@@ -17,10 +17,15 @@ import { ReleasedFolder, type Exchange, type Expected, type MirrorStep } from '.
 /** The recorded exports leave out these buckets and the internal ones. Other answers cover their content. */
 const FILE_BUCKETS: ReadonlySet<string> = new Set(['manuals', 'plans']);
 
-/** The right answers to requests that a release answered wrongly, by release and path. */
+/** The right answers to requests that a release answered wrongly, by release and path, or by path. */
 const CORRECTIONS: Readonly<Record<string, Partial<Exchange>>> = {
   // The release omitted the deleted note `depot lamp.md`, because another note has its title.
   'd6e6b334 /v1/trash?bucket=site': { answer: { items: 2 } },
+  // The releases took a second edit of an imported cell for a correction, although it may be another person's copy.
+  '/v1/buckets/racks/import': {
+    path: '/v1/buckets/racks/import?onConflict=overwrite',
+    answer: { written: 1, conflicted: 1 },
+  },
 };
 
 /** The folders whose archive has a mirror. */
@@ -101,7 +106,7 @@ async function opensWithoutLoss(
   assert.equal(mirror !== undefined, MIRRORED.includes(name), 'the mirror has no check');
   const exchanges = [...(dated?.asks ?? []), ...asks, ...(job?.asks ?? [])].map((ask) => ({
     ...ask,
-    ...CORRECTIONS[`${name} ${ask.path}`],
+    ...(CORRECTIONS[`${name} ${ask.path}`] ?? CORRECTIONS[ask.path]),
   }));
   const firstWrite = exchanges.findIndex(({ method }) => method !== 'GET');
   if (backup !== undefined && !starts.includes('encrypt')) await restoresBackup(folder, backup);
