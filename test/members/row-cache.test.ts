@@ -69,7 +69,13 @@ async function setUp(t: TestContext, n: 3 | 'all') {
       for await (const group of reader.scan(name, { after })) records.push(...group);
       assert.ok(cache.bytes <= bytesMax);
       for (const { row, text = '' } of records) assert.deepEqual(row?.values, JSON.parse(text));
-      return records.map(({ key, text, context, siblings }) => ({ key, text, context, siblings }));
+      return records.map(({ key, text, context, siblings, versions }) => ({
+        key,
+        text,
+        context,
+        siblings,
+        ...(versions && { versions }),
+      }));
     }
     return { cache, counts, scan };
   }

@@ -23,6 +23,8 @@ const TURN_MS = 1_000;
 export interface Access {
   /** Uses a quorum if one is reachable. By default, only this device is waited for. */
   readonly withQuorum?: boolean;
+  /** Does not ask other devices for a key that this one lacks. For reads without a quorum. */
+  readonly trustsMiss?: boolean;
 }
 
 /** Returns the new registers. `stampAfter` returns the present time, or else the next stamp after the given one. */
@@ -43,9 +45,10 @@ export class RegisterBucket {
     this.#afterJoin = afterJoin;
   }
 
-  async read(engine: KeyEngine, key: string, { withQuorum = false }: Access = {}): Promise<Stored> {
+  async read(engine: KeyEngine, key: string, { withQuorum = false, trustsMiss = false }: Access = {}): Promise<Stored> {
     const name = { bucket: this.#bucket, key };
-    const read = withQuorum ? openKeys(engine).read(name) : readLocal(engine, name);
+    const policy = trustsMiss ? 'local-miss' : 'local';
+    const read = withQuorum ? openKeys(engine).read(name) : readLocal(engine, { ...name, policy });
     const { siblings, context } = await read.catch((error: unknown) => {
       // Until its first write sets it up, the bucket has the default owners, which may all be offline.
       if (!hasCode(error, 'QUORUM_UNREACHABLE') || isSetUp(engine, this.#bucket)) throw error;

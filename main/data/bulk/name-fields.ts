@@ -3,9 +3,10 @@
  * repeats them, and an undo reverts only them.
  */
 import * as v from 'valibot';
-import { type ReadSibling, union } from '../../../p2p/index.ts';
+import { COLUMNS_BUCKET, type ReadSibling, union } from '../../../p2p/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
+import { isSetUp } from '../../base/engine/internal-buckets.ts';
 import { unlessRefused } from '../../base/engine/outcomes.ts';
 import { jsonOf } from '../../base/formats/values.ts';
 import { covering } from '../../base/formats/versions.ts';
@@ -127,8 +128,9 @@ async function planEdits(
 ): Promise<ReadonlyMap<string, NameEdit>> {
   const { engine, ports } = namePorts;
   const edits = new Map<string, NameEdit>();
-  // An offline device can move a key although it cannot read the schema. Its window then shows no declared column.
-  const { columns = [] } = (await unlessRefused(readSchema(engine, bucket))) ?? {};
+  if (!isSetUp(engine, COLUMNS_BUCKET)) return edits;
+  // A device that lacks the schema shows no declared column, so its rename need not wait for other devices.
+  const { columns = [] } = (await unlessRefused(readSchema(engine, bucket, { trustsMiss: true }))) ?? {};
   if (nameColumn(columns, () => true) === undefined) return edits;
   const versions = new Map<string, readonly TableRow[]>();
   await eachLimit(renames, UNSIZED_KEYS, async ({ key, formerName }) => {
