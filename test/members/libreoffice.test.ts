@@ -138,7 +138,7 @@ for (const [language, calc] of Object.entries(CALCS)) {
       const document = await calc.openBytes(await buffer(writeTable(rows, from)), from);
       for (const to of ['csv', 'xlsx', 'ods'] as const) {
         const file = await document.saveAs(to);
-        assert.deepEqual(await changesBy(file), [], `saving ${from} as ${to} must change nothing`);
+        assert.deepEqual(await changesBy(file, 'keep'), [], `saving ${from} as ${to} must change nothing`);
         // A German Calc reads 123456789.123 as a whole number, about which the import asks.
         const questions = isGerman && from === 'csv' ? ['row 3 Price: 123456789123'] : [];
         assert.deepEqual(await changesAfterEdits(file), questions);

@@ -50,9 +50,12 @@ export function officeBucket(): Promise<Bucket> {
 }
 
 /** The fields that importing the file would change, such as `row 1 Name`. */
-export async function changesBy(file: Uint8Array): Promise<readonly string[]> {
+export async function changesBy(
+  file: Uint8Array,
+  onConflict: 'keep' | 'overwrite' = 'overwrite',
+): Promise<readonly string[]> {
   const bucket = await officeBucket();
-  const request = { bucket: 'b', contentType: 'text/csv', dryRun: false, onConflict: 'overwrite' } as const;
+  const request = { bucket: 'b', contentType: 'text/csv', dryRun: false, onConflict };
   const { failures } = await importSheet(bucket.engine, file, request);
   const changed = OFFICE_RECORDS.flatMap((record, at) => {
     const now = bucket.json(`row ${at}`) as Readonly<Record<string, unknown>>;
