@@ -149,8 +149,18 @@ test('the largest comment', async () => {
   await client.bucket('comments').put('k', {});
   const [text, quote] = [chars(limit('COMMENT_CHARS_MAX')), chars(limit('QUOTE_CHARS_MAX'))];
   const mentions = times(limit('MENTIONS_MAX'), (at) => bytes(limit('PERSON_BYTES_MAX'), `${at}`));
-  await accept('addComment', { bucket: 'comments', key: 'k', text, quote, mentions });
-  await run('comment', 'comments', 'k', text, '--quote', quote, ...mentions.map((name) => `--mention=${name}`));
+  const side = chars(limit('QUOTE_CONTEXT_CHARS_MAX'));
+  await accept('addComment', {
+    bucket: 'comments',
+    key: 'k',
+    text,
+    quote,
+    quotePrefix: side,
+    quoteSuffix: side,
+    mentions,
+  });
+  const quoted = ['--quote', quote, '--quote-prefix', side, '--quote-suffix', side];
+  await run('comment', 'comments', 'k', text, ...quoted, ...mentions.map((name) => `--mention=${name}`));
 });
 
 test('the most columns, choices and views', async () => {
