@@ -14,7 +14,7 @@ import type { Column } from './table.ts';
 const EXPORT_FIELD = fieldHash('');
 const EMPTY = fieldHash('');
 
-/** What the import of a row did to its record. */
+/** The result of importing a row. */
 interface Outcome {
   /** The record's JSON. `before` is absent if the record is new. */
   readonly before: string | undefined;

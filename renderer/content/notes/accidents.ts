@@ -40,7 +40,7 @@ const VERBATIM: ReadonlySet<string> = new Set(['URL', 'HTMLTag', 'Comment', 'Pro
 
 /** A character of a script that has no spaces between words. */
 const UNSPACED = String.raw`[\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Myanmar}，：；！？]`;
-/** What separates words in any script. `<br>` is a line break in a cell. */
+/** A word separator in any script. `<br>` is a line break in a cell. */
 const GAP = String.raw`\s|<br>|[–—\p{Emoji_Presentation}]|\uFE0F`;
 const OPENERS = String.raw`[\p{Ps}\p{Pi}\p{Pf}"'¿¡]*$`;
 const WORD_START = new RegExp(`(?:^|${GAP}|${UNSPACED})${OPENERS}`, 'u');
@@ -55,7 +55,7 @@ const COMPOUND_START = /\p{L}[-:,]$/u;
 /** A Korean particle follows its word without a space. */
 const COMPOUND_END = /^\p{sc=Hangul}|^(?![\p{L}\p{N}(]|[-.,]\d)/u;
 const LINK_START = /[-:,/'’]$/;
-/** What may stand between two pairs, as in `**Anna**`, a slash and `**Ben**`. */
+/** An optional separator between two pairs, such as a slash between two bold names. */
 const JOINT = /^[-/,+&]?$/;
 /** The target of a link's definition: an address, a path or a heading. */
 const TARGET = /^(?:<|[a-z][a-z+.-]+:\S|\.{0,2}\/\S|#\p{L})|\S\.[a-z]{2}/iu;

@@ -23,7 +23,7 @@ export interface Run {
   readonly made: readonly Span[];
   /** The offsets of the added backslashes. */
   readonly escapes: readonly number[];
-  /** Where the cursor was before it moved within its line. Typing there continues the run. */
+  /** The offset at which typing continues the run, while the cursor is elsewhere in the line. */
   readonly leftAt?: number | undefined;
 }
 

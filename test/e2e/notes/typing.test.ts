@@ -1,6 +1,6 @@
 // @tier ci
 // @needs browser
-/** What one member types or pastes, another reads, prints and finds. */
+/** Tests that text typed or pasted on one member is shown, printed and found on another. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';

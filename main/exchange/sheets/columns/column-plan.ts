@@ -257,7 +257,7 @@ function spellingOf(
   return { spelling, staysText: keepsText && spelling !== undefined };
 }
 
-/** What the numbers of a new column stand for, unless the user has chosen a kind that decides it. */
+/** Classifies the numbers of a new column, unless the user has chosen a kind that decides it. */
 function meaningOf(
   column: Column,
   cells: readonly Cell[],

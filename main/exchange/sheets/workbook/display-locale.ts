@@ -7,7 +7,7 @@ export class DisplayLocale {
   /** The name under which numfmt knows this locale. */
   readonly id: string;
   readonly decimalMark: string;
-  /** What a slash in a date format stands for. */
+  /** Replaces a slash in a date format. */
   readonly dateSeparator: string;
   readonly #shortDate: readonly Intl.DateTimeFormatPart[];
 

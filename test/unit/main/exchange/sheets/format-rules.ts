@@ -7,7 +7,7 @@ export type Texts = readonly (readonly string[])[];
 export interface Viewing {
   readonly file: Uint8Array;
   readonly locale: string;
-  /** What LibreOffice shows in that locale. */
+  /** LibreOffice's texts in that locale. */
   readonly expected: Texts;
   readonly isOds?: boolean;
   readonly is1904?: boolean;
