@@ -5,7 +5,8 @@ import { NAMES, QUIET } from '../plans/options.ts';
 import { SeededRandom } from '../world/random.ts';
 import { drawSwarm } from '../plans/swarm.ts';
 import { Violation } from '../checkers/violation.ts';
-import { awaitRest, checkNotes } from './checker.ts';
+import { awaitRest, checkOnce, checkTexts, readTrash } from './checker.ts';
+import { type Inference, Sabotage } from './sabotage.ts';
 import { MoveTeam, type TeamOptions } from './team.ts';
 import { nameOf, TITLES, Users, type Action } from './users.ts';
 
@@ -15,13 +16,23 @@ export interface MoveRun {
   /** The titles that hold a note at the end, and those among them that have a conflict. */
   readonly notes: number;
   readonly conflicts: number;
+  readonly wrongAnswers: number;
+}
+
+export interface RunOptions extends Pick<TeamOptions, 'defect' | 'print'> {
+  /** The inference to falsify. Notes may then be doubled or in the Trash. */
+  readonly sabotage?: Inference | undefined;
+  readonly wrongAnswersMax?: number;
 }
 
 /** These destroy the only record of an unfinished move, or replace a data folder by a copy that repeats its journal. */
 const WITHOUT = ['wipe', 'clone', 'backup', 'flip', 'lost-block'] as const;
 const START_MS = 2_000;
 
-export async function runMoves(seed: number, options: Pick<TeamOptions, 'defect' | 'print'> = {}): Promise<MoveRun> {
+export async function runMoves(
+  seed: number,
+  { sabotage, wrongAnswersMax, ...options }: RunOptions = {},
+): Promise<MoveRun> {
   const drawn = drawSwarm(seed, {
     without: WITHOUT,
     joins: false,
@@ -38,6 +49,8 @@ export async function runMoves(seed: number, options: Pick<TeamOptions, 'defect'
   const team = new MoveTeam({ ...swarm, partitions: 8, ...options });
   const users = new Users(team);
   const { queue } = team.sim;
+  const saboteur = sabotage && new Sabotage(sabotage, new SeededRandom(seed, sabotage), wrongAnswersMax);
+  const counts = () => ({ moves: users.moves, wrongAnswers: saboteur?.wrongAnswers ?? 0 });
   try {
     await team.run(START_MS);
     for (const title of TITLES.slice(0, 3)) team.spawn(users.create('ada', nameOf(title), true));
@@ -55,14 +68,19 @@ export async function runMoves(seed: number, options: Pick<TeamOptions, 'defect'
     }
     await team.run(swarm.safetyMs);
     active.heal();
-    const state = await awaitRest(team, users);
-    checkNotes(state, users);
+    const state = await awaitRest(team, users, saboteur !== undefined);
+    saboteur?.stop();
+    const isSabotaged = counts().wrongAnswers > 0;
+    checkTexts([...[...state.values()].flat(), ...(isSabotaged ? await readTrash(team, state) : [])], users);
+    if (!isSabotaged) checkOnce(state);
     const notes = [...state.values()].filter((siblings) => siblings.some(({ value }) => value !== undefined));
     const conflicts = notes.filter(({ length }) => length > 1).length;
-    return { violation: undefined, moves: users.moves, notes: notes.length, conflicts };
+    return { violation: undefined, ...counts(), notes: notes.length, conflicts };
   } catch (error) {
     if (!(error instanceof Violation)) throw error;
-    return { violation: error, moves: users.moves, notes: 0, conflicts: 0 };
+    return { violation: error, ...counts(), notes: 0, conflicts: 0 };
+  } finally {
+    saboteur?.stop();
   }
 }
 

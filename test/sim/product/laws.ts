@@ -125,6 +125,7 @@ export const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | 
   async *merged({ world, model, api, view }) {
     for (const item of view) {
       const { thing, isConflict } = item;
+      world.exemptions.note('merged: things in conflict', thing, isConflict);
       if (
         world.exemptions.note(
           'merged, expiry: things that still share a key with a twin',

@@ -9,17 +9,17 @@ import type { CausalContext, ReadOutcome, ReadSibling } from '../../../../p2p/in
 import { isByMember } from '../../../../p2p/write-id.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import { carryLateEdit } from './carry.ts';
+import { Cases } from './cases.ts';
 import { aligned, counted, joinEqualCreations, marksFor } from '../record/counted.ts';
 import { carryDeletions, settleUnedited, moveDeleted } from '../deleted/deleted.ts';
 import { keepDisplaced } from '../deleted/displaced.ts';
 import { hidesEdits, mergeDeleted } from '../deleted/survivors.ts';
 import { loadLineage, type Lineage } from '../record/lineage.ts';
 import { contextOf, covering, dotOf, isLive } from '../../../base/formats/versions.ts';
-import { arrivalsIn, carriedMark, closingMarks, departureMark, departuresIn } from '../record/marks.ts';
-import { folderMarksIn, hasMark, hasOpenDeletion, isEnded } from '../record/marks.ts';
-import type { Move } from '../record/move-log.ts';
+import { arrivalsIn, closingMarks, departureMark, departuresIn } from '../record/marks.ts';
+import { folderMarksIn, hasOpenDeletion, isEnded } from '../record/marks.ts';
 import type { MovePorts } from '../ports.ts';
-import { isDisplaced, isOtherDeletion, marksToKeep, sharesStay } from '../record/origin.ts';
+import { marksToKeep, sharesStay } from '../record/origin.ts';
 import { type Content, DEPARTED, isDeletion, isDeparture, writeStep } from '../moving/writes.ts';
 
 export interface Followed {
@@ -63,41 +63,6 @@ export async function followMoves(ports: MovePorts, name: KeyName, first: ReadOu
   return { state: 'waiting', read };
 }
 
-/** The cases that `step` handles, in its order. */
-interface Cases {
-  /** A value of a deleted record whose key another record has taken. It is undeleted, or moved to a free key. */
-  readonly displaced: ReadSibling | undefined;
-  /** The late changes, each with the move that it had not seen. Edits are carried to the new key. */
-  readonly late: ReadonlyMap<ReadSibling, Move>;
-  /** Departures, late changes and other records' deletions. Once nothing is left to carry, one write replaces them. */
-  readonly obsolete: readonly ReadSibling[];
-  /** The sibling that this write repeats, because a tombstone would conflict with a value that remains. */
-  readonly keeper: ReadSibling | undefined;
-}
-
-function classifySiblings(name: KeyName, lineage: Lineage, siblings: readonly ReadSibling[]): Cases {
-  const late = new Map<ReadSibling, Move>();
-  for (const sibling of siblings) {
-    const move = isDeparture(sibling) ? undefined : lineage.departureOf(sibling);
-    if (move !== undefined) late.set(sibling, move);
-  }
-  const others = siblings.filter((one) => !late.has(one) && !isDeparture(one));
-  const staying = others.filter((one) => !isOtherDeletion(name, lineage, one, others.filter(isLive)));
-  const displaced = others.find((one) => isDisplaced(lineage, one, siblings));
-  // If an edit was carried to this same key, only a value that contains the edit may replace it. Another value would
-  // revert the edit, and another record would inherit its arrival.
-  const values = staying.filter(isLive);
-  const carriersOf = (edit: ReadSibling): readonly ReadSibling[] => {
-    const move = late.get(edit);
-    return move === undefined ? [] : values.filter(({ past }) => hasMark(past, carriedMark(move, edit)));
-  };
-  const keeper = [...late.keys()].flatMap(carriersOf)[0] ?? values[0] ?? staying[0];
-  const mayReplace = (carriers: readonly ReadSibling[]): boolean =>
-    carriers.length === 0 || carriers.some((one) => one === keeper);
-  const obsolete = siblings.filter((one) => !staying.includes(one) && mayReplace(carriersOf(one)));
-  return { displaced, late, obsolete, keeper };
-}
-
 async function step(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise<Followed['state'] | 'changed'> {
   const history = { ...(await ports.keys.history(name)), siblings: read.siblings };
   const { siblings, versions } = history;
@@ -106,7 +71,8 @@ async function step(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise
   if (await isOutdated(ports, name, lineage, siblings)) return 'changed';
   const recovered = await mergeDeleted(ports, { name, lineage, history });
   if (recovered === 'changed' || recovered === 'waiting') return recovered;
-  const { displaced, late, obsolete, keeper } = classifySiblings(name, lineage, siblings);
+  const cases = new Cases(name, lineage, siblings);
+  const { displaced, late } = cases;
   if (displaced !== undefined) {
     const kept = await keepDisplaced(ports, name, lineage, siblings, versions);
     if (kept !== undefined) return kept;
@@ -121,6 +87,7 @@ async function step(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise
   if (results.has('waiting')) return 'waiting';
   // If the record has moved back, its edits are carried to this same key, so `siblings` may be out of date.
   if (results.has('changed')) return 'changed';
+  const [obsolete, keeper] = [cases.obsolete(), cases.keeper()];
   if (obsolete.length === 0) {
     const settled = recovered === 'missing' ? undefined : await settleUnedited(ports, name, lineage, siblings);
     if (settled !== undefined || isOneNote(lineage, read)) return settled ?? 'one-note';
