@@ -53,7 +53,7 @@ const MOVES_API = [
   'moves/(identity|write-marks|ports)',
   // Operations and reads that follow moves.
   'moves/(reads|hidden|moving/(move-key|unused-key|writes)|lookup/follow-record)',
-  'moves/(late/(follow|settle|late-edits|merge-base)|deleted/revive|backups/note-walk)',
+  'moves/(late/(follow|settle|late-edits|merge-base)|deleted/(revive|last-versions)|proofs/(replace|proof|failures)|backups/note-walk)',
   // The parts of backups, counts, expiry and the Trash that decode marks.
   'moves/(backups/(backed-up|copies)|record/counted|deleted/(expired|deleted-records))',
   // The sides of a conflict, and the marks for a patch of its undisputed fields.
@@ -203,6 +203,12 @@ module.exports = {
       'The move code hides how it decodes lineage and origins. Ask main/data/moves/identity.ts about the record.',
       { path: PRODUCT, pathNot: MOVE_CODE },
       { path: MOVE_CODE, pathNot: MOVES_API },
+    ),
+    forbid(
+      'proofs-infer-nothing',
+      'The checks exist to catch the mistakes of Acts and Lineage.',
+      { path: '^main/data/moves/proofs/(check|changes|units|version-graph)\\.ts$' },
+      { path: '^main/data/moves/record/(acts|lineage)\\.ts$', reachable: true },
     ),
     forbid(
       'disk-and-network',

@@ -23,10 +23,12 @@ import { suffixedFile } from '../shared/meaning/rows.ts';
 import { covering, isLive } from '../base/formats/versions.ts';
 import { hasAnyArrived } from '../data/moves/identity.ts';
 import { isFollowedIn, type MovePorts } from '../data/moves/ports.ts';
-import { isSame, writeStep } from '../data/moves/moving/writes.ts';
+import { isSame } from '../data/moves/moving/writes.ts';
 import { editsAddingLink, hasSeen, latestOf } from '../data/links/link-author.ts';
 import { isWhole, type Links } from '../data/links/links.ts';
 import { relink } from '../data/links/relink.ts';
+import { attempt } from '../data/moves/proofs/proof.ts';
+import { replaceVersions } from '../data/moves/proofs/replace.ts';
 
 interface RivalFilesInit {
   readonly engine: Engine;
@@ -133,9 +135,14 @@ async function separate(init: RivalFilesInit, name: KeyName): Promise<boolean> {
   // A person decides if a link could mean any of the files, or if a file is no attachment.
   const areLinksKnown = isWhole(answer) && !meant.includes(undefined);
   if (!areLinksKnown || !siblings.every((one) => rivals.some(({ last }) => last === one))) return true;
-  for (const rival of leaving) if (!(await detach(init, name, rival, sourcesOf(rival)))) return true;
-  const id = siblings.map(({ dot }) => dot).toSorted();
-  await writeStep(ports, name, keeper, { id, past: covering(siblings), kind: 'relink' });
+  const copies = [keeper];
+  for (const rival of leaving) {
+    if (!(await detach(init, name, rival, sourcesOf(rival)))) return true;
+    const copy = await ports.keys.history(copyOf(name, rival));
+    copies.push(...copy.siblings, ...copy.versions);
+  }
+  const step = { id: siblings.map(({ dot }) => dot).toSorted(), past: covering(siblings), kind: 'relink' } as const;
+  await attempt(replaceVersions(ports, { name, siblings }, keeper, step, { kind: 'copied', copies }));
   return true;
 }
 
@@ -195,7 +202,11 @@ async function detach(
   if (Buffer.byteLength(to.key) > KEY_BYTES_MAX) return false;
   const { siblings } = await ports.keys.read(to);
   if (siblings.length === 0 && sources.length > 0)
-    await writeStep(ports, to, rival.last, { id: [rival.last.dot], past: EMPTY_CONTEXT, isCopy: true });
+    await replaceVersions(ports, { name: to, siblings }, rival.last, {
+      id: [rival.last.dot],
+      past: EMPTY_CONTEXT,
+      isCopy: true,
+    });
   else if (!siblings.some(isLive)) return false;
   const plan = await links.planRelink([{ from, to }]);
   for (const source of sources) {

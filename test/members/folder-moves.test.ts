@@ -6,13 +6,13 @@ import { Readable } from 'node:stream';
 import { test, type TestContext } from 'node:test';
 import type { ColumnSpec, KeyName } from '../../main/contract/index.ts';
 import { FolderMoves } from '../../main/data/folder-moves/folder-moves.ts';
-import { writeStep } from '../../main/data/moves/moving/writes.ts';
 import type { ExportLine } from '../../main/exchange/backup/backup-line.ts';
 import { exportLines } from '../../main/exchange/backup/transfer-export.ts';
 import { TeamLevel } from '../../main/team/level.ts';
 import { difference, withoutMarks } from '../../p2p/index.ts';
 import { TIMEOUT } from '../patience.ts';
 import { type Device, formTeam } from './virtual-team.ts';
+import { replaceVersions } from '../../main/data/moves/proofs/replace.ts';
 
 const PRICE: ColumnSpec = { field: 'price', label: 'Price', kind: 'money', currency: 'EUR' };
 const DUE: ColumnSpec = { field: 'due', label: 'Due', kind: 'date', reminder: { daysBefore: 1 } };
@@ -202,7 +202,9 @@ test('equal copies of a moved note become one without a common ancestor', TIMEOU
   for (const [path, text] of Object.entries({ 'b/equal': 'x', 'b/other': 'y', 'b/back': 'x' })) {
     const { past, contentType } = (await team.run(ports.keys.read(at(path)))).siblings[0]!;
     const step = { id: ['copy'], past: difference(past, withoutMarks(past)) };
-    await team.run(writeStep(ports, at(path), { value: Buffer.from(text), contentType }, step));
+    await team.run(
+      replaceVersions(ports, { name: at(path), siblings: [] }, { value: Buffer.from(text), contentType }, step),
+    );
     assert.equal((await read(ada, path)).siblings.length, 2);
   }
   await expect({ 'b/equal': 'x', 'b/other': 'x | y', 'b/back': 'x' });

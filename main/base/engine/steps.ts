@@ -4,7 +4,7 @@ import type { Engine } from './engine.ts';
 
 /** The parts of an engine that reading and writing keys needs. */
 export type KeyEngine = Pick<Engine, 'execute' | 'clock' | 'keyOrder' | 'bucketSettings'> &
-  Partial<Pick<Engine, 'members' | 'hasReportedKeys'>>;
+  Partial<Pick<Engine, 'members' | 'hasReportedKeys' | 'failedProofs'>>;
 
 /**
  * Handles a command on its way to the engine. `next` runs the later steps, also for the step's own reads. A step with

@@ -35,7 +35,12 @@ export function jsonOf({ value: bytes, contentType }: Pick<ReadSibling, 'value' 
 }
 
 /** A stored version in the form that the merge code takes. Only text can be merged, so other bytes are omitted. */
-export function mergeVersionOf({ dot, value, contentType, writeId }: ReadSibling): Version {
+export function mergeVersionOf({
+  dot,
+  value,
+  contentType,
+  writeId,
+}: Pick<ReadSibling, 'dot' | 'value' | 'contentType' | 'writeId'>): Version {
   const { isImported } = writeTraits({ writeId });
   const known = { dot, contentType, deleted: value === undefined, ...(isImported && { isImported }) };
   if (value === undefined) return { ...known, value: null, encoding: 'utf8' };

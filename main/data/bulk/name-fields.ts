@@ -21,11 +21,11 @@ import { isImportedColumn, nameColumn } from '../../shared/table/name-column.ts'
 import { isNameOfRow, repeatsNames, rowFieldValue, type TableRow, toTableRow } from '../../shared/table/rows.ts';
 import { readSchema } from '../columns/schemas.ts';
 import { findRivalMoveTarget, keepTitle } from '../moves/identity.ts';
-import { writeStep } from '../moves/moving/writes.ts';
 import type { MovePorts } from '../moves/ports.ts';
 import { marksToRewrite } from '../moves/write-marks.ts';
 import { RowReader } from '../queries/row-reader.ts';
 import type { RowCache } from '../records/row-cache.ts';
+import { replaceVersions } from '../moves/proofs/replace.ts';
 
 /** `from` and `to` are the field's JSON. */
 export const NAME_EDIT = v.object({ field: v.string(), from: v.string(), to: v.string() });
@@ -115,7 +115,8 @@ async function writeEdit(ports: MovePorts, name: KeyName, { field, from, to }: N
     else {
       // As after a link rewrite, the conflict stays, and each version keeps its author.
       const past = union(covering([sibling]), marksToRewrite(sibling));
-      await writeStep(ports, name, { ...sibling, value }, { id: [sibling.dot], past, kind: 'relink' });
+      const step = { id: [sibling.dot], past, kind: 'relink' } as const;
+      await replaceVersions(ports, { name, siblings }, { ...sibling, value }, step, { kind: 'relinked', field });
     }
   }
 }

@@ -5,7 +5,7 @@ import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { isSameKey } from '../../shared/same-key.ts';
-import { type DeletedContent, mergeLastVersions } from '../history/deleted-content.ts';
+import { type DeletedContent, mergeLastVersions } from '../moves/deleted/last-versions.ts';
 import { readLastVersions } from '../moves/deleted/deleted-records.ts';
 import { revive } from '../moves/deleted/revive.ts';
 import { hasAnyArrived, type Located, locateVersionRecord, resolveRecordOrigin } from '../moves/identity.ts';

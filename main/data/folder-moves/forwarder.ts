@@ -38,12 +38,13 @@ import { moveKey } from '../moves/moving/move-key.ts';
 import { isFollowedIn, type MovePorts } from '../moves/ports.ts';
 import { resolveRecordOrigin } from '../moves/record/origin.ts';
 import { unusedKey } from '../moves/moving/unused-key.ts';
-import { isDeparture, writeStep } from '../moves/moving/writes.ts';
+import { isDeparture } from '../moves/moving/writes.ts';
 import { notesLinkingTo, relinkMoved } from '../links/relink-moved.ts';
 import { type LinkPorts, repairDeadLinks } from './dead-links.ts';
 import type { KnownMoves } from './folder-moves.ts';
 import { asContext, CARRIED, KNOWN, decodeFolderMoveMarks } from './marks.ts';
 import { moved, type Route, type Rule } from './routes.ts';
+import { replaceVersions } from '../moves/proofs/replace.ts';
 
 export interface ForwarderInit extends Pick<LinkPorts, 'links' | 'search'> {
   readonly engine: Engine;
@@ -242,7 +243,7 @@ export class Forwarder {
     if (Buffer.byteLength(wanted.key) > KEY_BYTES_MAX) return undefined;
     const early = level.earlyWriters();
     const unmarked = live.find(({ writtenBy }) => early.includes(writtenBy));
-    if (unmarked !== undefined) return this.#pin(from, unmarked).then(() => undefined);
+    if (unmarked !== undefined) return this.#pin(from, read.siblings, unmarked).then(() => undefined);
     // A move onto a deleted record would take that record's row in the Trash.
     if (!mayNumber && !(await ports.keys.read(wanted)).siblings.every(isDeparture))
       throw new ApiError('KEY_EXISTS', t.phrase('moveTargetTaken'));
@@ -269,9 +270,10 @@ export class Forwarder {
   }
 
   /** Releases up to 0.3 marked nothing, so their keys may be here on purpose. Later edits inherit this mark. */
-  #pin(name: KeyName, version: ReadSibling): Promise<unknown> {
+  #pin(name: KeyName, siblings: readonly ReadSibling[], version: ReadSibling): Promise<unknown> {
     const past = union(covering([version]), asContext(this.#init.moves.routes.marksAt(name)));
-    return writeStep(this.#ports, name, version, { id: ['pin', version.dot], past, kind: 'relink' });
+    const step = { id: ['pin', version.dot], past, kind: 'relink' } as const;
+    return replaceVersions(this.#ports, { name, siblings }, version, step, { kind: 'same' });
   }
 
   /** A key that has a copy of the same record counts as free. The move there then fails until the copies are joined. */

@@ -20,7 +20,7 @@ import { isFile } from '../../shared/content-type.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { readHistory, readKey } from '../../shared/reads.ts';
 import { isSameKey } from '../../shared/same-key.ts';
-import { type DeletedContent, mergeLastVersions } from './deleted-content.ts';
+import { type DeletedContent, mergeLastVersions } from '../moves/deleted/last-versions.ts';
 
 type Records = Pick<Api, 'get' | 'put' | 'delete' | 'history'>;
 type RecordsAndLinks = Records & { readonly links: Pick<Links, 'deletedTargets'> };

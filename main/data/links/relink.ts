@@ -5,7 +5,8 @@ import { relinked, type Rewrite } from '../../shared/links/rewrites.ts';
 import { covering } from '../../base/formats/versions.ts';
 import type { MovePorts } from '../moves/ports.ts';
 import { marksToRewrite } from '../moves/write-marks.ts';
-import { writeStep } from '../moves/moving/writes.ts';
+import { attempt } from '../moves/proofs/proof.ts';
+import { replaceVersions } from '../moves/proofs/replace.ts';
 
 type Relinked = 'changed' | 'same' | 'skipped';
 /** Selects the lines that may change. */
@@ -13,7 +14,7 @@ export type LineFilter = (line: string) => boolean;
 
 const OTHER_CHARSET = /;\s*charset=(?!"?utf-?8\b)/i;
 
-/** Rewrites the links in each sibling of a key. `skipped` means that this would have changed a text's charset. */
+/** Rewrites the links in each sibling of a key. `skipped` means that this would have changed a text's charset, or more than links. */
 export function relink(
   ports: MovePorts,
   name: KeyName,
@@ -30,7 +31,8 @@ async function relinkSiblings(
   only?: LineFilter,
 ): Promise<Relinked> {
   const results = new Set<'changed' | 'skipped'>();
-  for (const sibling of (await ports.keys.read(name)).siblings) {
+  const { siblings } = await ports.keys.read(name);
+  for (const sibling of siblings) {
     const bytes = Buffer.from(sibling.value ?? []);
     // In other charsets, Latin-1 maps each byte to itself. Only links in ASCII are then found and written.
     const isUnicode = isUtf8(bytes) && !OTHER_CHARSET.test(sibling.contentType);
@@ -41,13 +43,13 @@ async function relinkSiblings(
     const after = relinked(before, sibling.contentType, usable);
     const value = Buffer.from(only === undefined ? after : withLines(before, after, only), charset);
     if (value.equals(bytes)) continue;
-    await writeStep(
-      ports,
-      name,
-      { ...sibling, value },
-      { id: [sibling.dot], past: union(covering([sibling]), marksToRewrite(sibling)), kind: 'relink' },
-    );
-    results.add('changed');
+    const step = {
+      id: [sibling.dot],
+      past: union(covering([sibling]), marksToRewrite(sibling)),
+      kind: 'relink',
+    } as const;
+    const writing = replaceVersions(ports, { name, siblings }, { ...sibling, value }, step, { kind: 'relinked' });
+    results.add((await attempt(writing)).failure === undefined ? 'changed' : 'skipped');
   }
   return results.has('skipped') ? 'skipped' : results.has('changed') ? 'changed' : 'same';
 }

@@ -5,12 +5,11 @@
 import { type CausalContext, EMPTY_CONTEXT, type ReadSibling } from '../../../p2p/index.ts';
 import { hasLastChange, writeKind } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
-import { hashOfCanonical, hashOfValue } from '../../base/formats/values.ts';
-import { isLive, writesSeenBy } from '../../base/formats/versions.ts';
+import { isLive } from '../../base/formats/versions.ts';
 import { locate } from './lookup/locate.ts';
 import { arrivalsIn, byRank, departureMark, departuresIn, hasMark, logOf } from './record/marks.ts';
 import { lastChangeOf, type Move, readMoves } from './record/move-log.ts';
-import { birthMarks, knownLineage, resolveRecordOrigin, originsOf, staysOf } from './record/origin.ts';
+import { knownLineage, resolveRecordOrigin, originsOf, staysOf } from './record/origin.ts';
 import { type MovePorts, stillArriving } from './ports.ts';
 import { ARRIVING, type Located } from './lookup/sightings.ts';
 import { findMove } from './lookup/trail.ts';
@@ -18,14 +17,9 @@ import { findMove } from './lookup/trail.ts';
 export { beforeRelinking, movesTo, wasFiled } from './lookup/earlier.ts';
 export { listParents } from './lookup/parents.ts';
 export { NO_TRACE, type Sighting, sightingOf } from './lookup/sightings.ts';
-export {
-  findRivalMoveTarget,
-  keepTitle,
-  movedTo,
-  type Trail,
-  loadHistoryTrail,
-  type TrailVersion,
-} from './lookup/trail.ts';
+export { findRivalMoveTarget, movedTo, type Trail, loadHistoryTrail, type TrailVersion } from './lookup/trail.ts';
+export { keepTitle } from './moving/keep-title.ts';
+export { isCreation } from './record/origin.ts';
 export { NO_JOB } from './record/move-log.ts';
 export { type DerivedFrom, traceDerived } from './backups/derived.ts';
 export { locate, type Located, resolveRecordOrigin };
@@ -97,12 +91,4 @@ export function hasAnyLeft(now: CausalContext, since = EMPTY_CONTEXT): boolean {
 /** Whether a record was created at a key, or moved there, between two of its contexts. */
 export function hasAnyArrived(now: CausalContext, since = EMPTY_CONTEXT): boolean {
   return arrivalsIn(now).length > arrivalsIn(since).length;
-}
-
-/** Whether the version created a record: at a new key, or over a deletion. */
-export function isCreation(name: KeyName, { past, ...content }: ReadSibling): boolean {
-  const seen = writesSeenBy({ past });
-  const hasBirth = (seed: string): boolean => hasMark(past, birthMarks(name, seed + seen));
-  // Births ignore the value up to 0.7, and hash its bytes in 0.8.
-  return seen === '' || hasBirth('') || hasBirth(hashOfValue(content)) || hasBirth(hashOfCanonical(content));
 }

@@ -11,11 +11,12 @@ import { readSides } from '../../data/moves/disputes/dispute.ts';
 import { followAndSeparate, separateRecord } from '../../data/moves/moving/move-key.ts';
 import { covering, isLive } from '../../base/formats/versions.ts';
 import type { MovePorts } from '../../data/moves/ports.ts';
-import { stepWriteId, writeStep } from '../../data/moves/moving/writes.ts';
+import { stepWriteId } from '../../data/moves/moving/writes.ts';
 import { withCounts } from '../../data/moves/reads.ts';
 import { entryOf, type WriteEntry } from '../../data/undo/journal.ts';
 import { describeMerge } from '../../data/undo/revert-merge.ts';
 import { t } from '../../shared/messages/errors.ts';
+import { replaceVersions } from '../../data/moves/proofs/replace.ts';
 
 export interface KeepBoth extends KeyName {
   readonly dot: string;
@@ -56,13 +57,15 @@ export async function keepBoth(
   await observer?.begin(rest.map((one) => one.dot));
   const [stem, extension] = splitExtension(name.key);
   const keys: string[] = [];
-  const aligned = async (one: ReadSibling) => (sides === undefined ? alignedApart(ports, name, read, one) : one);
-  const own = await aligned(kept);
+  const live = siblings.filter(isLive);
+  const shown = sides ?? (await Promise.all(live.map((one) => alignedApart(ports, name, read, one))));
+  const aligned = (one: ReadSibling): ReadSibling => shown.find((other) => other.dot === one.dot) ?? one;
+  const own = aligned(kept);
   const copied = [own];
   const moved: ReadSibling[] = [];
   for (const sibling of rest.filter(isLive)) {
     if (moved.includes(sibling)) continue;
-    const version = await aligned(sibling);
+    const version = aligned(sibling);
     if (copied.some((one) => hasSameValue(one, version))) continue;
     const writer = writerOf(asLastChanged(version).writtenBy).replaceAll('/', '-');
     const wanted = { bucket: name.bucket, key: writer === '' ? name.key : `${stem} (${writer})${extension}` };
@@ -84,7 +87,8 @@ export async function keepBoth(
       // At a reused key, an old base belongs to the earlier record.
       ...describeMerge(stepWriteId(contentOf(own), id), before, { base: isBaseOld === true ? undefined : base }),
     });
-    await writeStep(ports, name, contentOf(own), { id, past: covering(replaced) });
+    const step = { id, past: covering(replaced) };
+    await replaceVersions(ports, { name, siblings: shown }, contentOf(own), step, { kind: 'copied', copies: copied });
   }
   // A move leaves its deletion beside the kept version.
   if (moved.length > 0) await followAndSeparate(ports, name, await ports.keys.read(name));
@@ -102,9 +106,13 @@ async function writeCopy(
   const copy = await unusedKey(ports, wanted, (found) =>
     found.every((one) => hasSameValue(one, version) || isUndone(one)),
   );
-  const undone = (await ports.keys.read(copy)).siblings.filter(isUndone);
+  const { siblings } = await ports.keys.read(copy);
+  const undone = siblings.filter(isUndone);
   await observer?.journal(entryOf(copy, undone, version));
-  await writeStep(ports, copy, contentOf(version), { id: ['both', version.dot], past: covering(undone) });
+  await replaceVersions(ports, { name: copy, siblings }, contentOf(version), {
+    id: ['both', version.dot],
+    past: covering(undone),
+  });
   return copy;
 }
 

@@ -34,6 +34,7 @@ import { type KeepBothJobs, keepBothKind } from '../../exchange/working-copies/k
 import { Presence } from '../../exchange/working-copies/presence.ts';
 import { Mirrors } from '../../exchange/mirror/mirrors.ts';
 import { sharedFollowing } from '../../base/engine/shared-following.ts';
+import { trackFailedProofs } from '../../data/moves/proofs/failures.ts';
 import { awaitDeletedVersions } from '../../data/moves/deleted/awaited.ts';
 import { followLateDeletions } from '../../data/moves/late/late-deletions.ts';
 import { type MovePorts, movePortsOf } from '../../data/moves/ports.ts';
@@ -306,7 +307,11 @@ async function openEngines(scope: Scope, init: SessionInit, team: OpenTeam) {
   const self = init.identity.signer.member;
   const { membership, network } = team;
   const bucketNames = new BucketNames(scope, { engine: membership.engine, ring: membership.indexRing, store });
-  const plain: Engine = { ...membership.engine, hasReportedKeys: (bucket) => bucketNames.has(bucket) };
+  const plain: Engine = {
+    ...membership.engine,
+    hasReportedKeys: (bucket) => bucketNames.has(bucket),
+    failedProofs: trackFailedProofs(scope.log),
+  };
   const folderMoves = await FolderMoves.open(scope, { engine: plain, store, team: credentials.team });
   const switches = await SearchSwitches.open(scope, { engine: plain, store });
   TEAM_SETTINGS.keepJoined(scope, plain, self, credentials.team.id);

@@ -77,6 +77,16 @@ export function createMetrics(source: MetricsSource): Metrics {
       this.inc(source.counts().rowsRead);
     },
   });
+  new Counter({
+    name: 'ringleaf_failed_proofs_total',
+    help: 'Automatic repairs of moves that were refused, by the proof that failed.',
+    labelNames: ['proof'],
+    registers,
+    collect() {
+      this.reset();
+      for (const [proof, count] of source.engine()?.failedProofs?.counts ?? []) this.labels(proof).inc(count);
+    },
+  });
   // Cache the labelled metrics, because looking one up costs more than updating it.
   const timed = new Map<string, ReturnType<typeof calls.labels>>();
   const counted = new Map<string, ReturnType<typeof events.labels>>();

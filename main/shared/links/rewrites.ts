@@ -26,6 +26,19 @@ export function relinked(text: string, contentType: string, rewrites: readonly R
   return language === 'json' ? relinkedRecord(text, rewriteOf, rewrites[0]?.body) : relinkedNote(text, rewriteOf);
 }
 
+/** The text without the targets of its links, and without the words that a rewrite may give to a link. */
+export function withoutTargets(text: string, contentType: string): string {
+  const blank: Finder = ({ kind, target }) => ({ kind, from: target, to: '', label: '' });
+  const inNote = (note: string): string =>
+    withTargets(relinkedNote(note, blank), () => '').replaceAll(/\[(?:[^\\[\]]|\\.)*\]\(\)/g, '[]()');
+  const language = languageOf(contentType);
+  if (language !== 'json') return language === 'text' ? text : inNote(text);
+  return fieldsWithLinks(text).reduce(
+    (now, field) => (stringOf(field) === '' ? now : setField(now, field.name, JSON.stringify(inNote(stringOf(field))))),
+    text,
+  );
+}
+
 type Finder = (link: WrittenTarget) => Rewrite | undefined;
 
 function finder(rewrites: readonly Rewrite[]): Finder {

@@ -64,6 +64,8 @@ export default {
       'Diese Version wurde auf einem Gerät gelesen, das gerade nicht erreichbar ist. Laden Sie das Element neu, oder versuchen Sie es später.',
     moveStillArriving:
       'Eine frühere Verschiebung dieses Elements wird noch synchronisiert. Versuchen Sie es gleich erneut.',
+    repairUnproven:
+      'Dieses Element hat Änderungen, die nicht automatisch zusammengeführt werden konnten. Lösen Sie zuerst den Konflikt.',
     noSuchRecord: 'Das Element wurde nicht gefunden.',
     recordOffline: 'Die Geräte, die dieses Element haben könnten, sind offline.',
     mergeFirst: 'Dieses Element hat einen Konflikt. Lösen Sie ihn zuerst.',

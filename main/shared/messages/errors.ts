@@ -60,6 +60,7 @@ export const t = translator('memberErrors', {
     'This item has a conflict, and the destination folder keeps only one version. Resolve the conflict first.',
   contextOffline: 'This version came from a device that’s now unreachable. Reload the item or try again later.',
   moveStillArriving: 'An earlier move of this item is still syncing. Try again in a moment.',
+  repairUnproven: 'This item has changes that couldn’t be merged automatically. Resolve its conflict first.',
   noSuchRecord: 'Couldn’t find this item.',
   recordOffline: 'The devices that may have this item are offline.',
   mergeFirst: 'This item has conflicting versions. Resolve the conflict first.',

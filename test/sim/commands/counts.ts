@@ -14,8 +14,12 @@ export async function main(args: readonly string[]): Promise<number> {
   const [first, count] = [Number(values.first), Number(values.count)];
   const sum = { changes: 0, retries: 0, failures: 0 };
   for (let seed = first; seed < first + count; seed += 1) {
-    const { violation, changes, retries } = await runStock(seed, values.trace ? { print: console.log } : {});
+    const { violation, changes, retries, failedProofs } = await runStock(
+      seed,
+      values.trace ? { print: console.log } : {},
+    );
     if (violation !== undefined) console.log(`seed ${seed}: ${violation.message}`);
+    if (failedProofs.length > 0) console.log(`seed ${seed}: failed proofs: ${failedProofs.join()}`);
     sum.changes += changes;
     sum.retries += retries;
     sum.failures += Number(violation !== undefined);

@@ -27,8 +27,13 @@ export async function main(args: readonly string[]): Promise<number> {
   const sum = { sabotaged: 0, moves: 0, notes: 0, conflicts: 0, failures: 0 };
   for (let seed = first; seed < first + count; seed += 1) {
     const sabotage = inferences[seed % inferences.length];
-    const { violation, moves, notes, conflicts, wrongAnswers } = await runMoves(seed, { ...options, sabotage });
+    const { violation, moves, notes, conflicts, wrongAnswers, failedProofs } = await runMoves(seed, {
+      ...options,
+      sabotage,
+    });
     if (violation !== undefined) console.log(`seed ${seed}${sabotage ? `, ${sabotage}` : ''}: ${violation.message}`);
+    if (wrongAnswers === 0 && failedProofs.length > 0)
+      console.log(`seed ${seed}: failed proofs: ${failedProofs.join()}`);
     sum.sabotaged += Number(wrongAnswers > 0);
     sum.moves += moves;
     sum.notes += notes;

@@ -44,7 +44,13 @@ const RUN_MS_MAX = 365 * 86_400_000;
 export async function playBatch(batch: Batch): Promise<Report> {
   const restoreRandomness = replaceRandomness(new SeededRandom(batch.seed, 'members'));
   const world = new World(SEED_STEP * batch.seed, false);
-  const logged = () => world.devices.flatMap(({ name, errors }) => errors.map((error) => `${name} logged: ${error}`));
+  const logged = () =>
+    world.devices.flatMap(({ name, errors, member }) => [
+      ...errors.map((error) => `${name} logged: ${error}`),
+      ...[...(member.backend.activeSession.engine.failedProofs?.counts.keys() ?? [])].map(
+        (proof) => `${name} could not prove "${proof}"`,
+      ),
+    ]);
   try {
     await world.open();
     const outcomes = await world.team.run(play(world, batch), RUN_MS_MAX);

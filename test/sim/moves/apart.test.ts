@@ -4,102 +4,20 @@ import { test } from 'node:test';
 import { ApiError } from '../../../main/contract/api-error.ts';
 import type { KeyName } from '../../../main/contract/index.ts';
 import { followMoves } from '../../../main/data/moves/late/follow.ts';
+import { resolveLog } from '../../../main/data/moves/late/rivals.ts';
+import { keepTitle } from '../../../main/data/moves/moving/keep-title.ts';
+import { DELETED_CONTENT } from '../../../main/data/moves/moving/writes.ts';
 import { moveKey } from '../../../main/data/moves/moving/move-key.ts';
-import { keepTitle, movedTo, findRivalMoveTarget, loadHistoryTrail } from '../../../main/data/moves/lookup/trail.ts';
-import { Acts, writesOf } from '../../../main/data/moves/record/acts.ts';
-import { departureMark, logOf } from '../../../main/data/moves/record/marks.ts';
+import { movedTo, findRivalMoveTarget, loadHistoryTrail } from '../../../main/data/moves/lookup/trail.ts';
+import { Acts, type VersionAt, writesOf } from '../../../main/data/moves/record/acts.ts';
+import { arrivalsIn, departureMark, logOf } from '../../../main/data/moves/record/marks.ts';
 import { ABANDONED_MS, readMoves } from '../../../main/data/moves/record/move-log.ts';
-import { counted } from '../../../main/data/moves/record/counted.ts';
-import { hashOfParts, isIn, isLive } from '../../../main/base/formats/versions.ts';
+import { covering, hashOfParts, isIn, isLive } from '../../../main/base/formats/versions.ts';
 import { MOVES_BUCKET, type ReadOutcome } from '../../../p2p/index.ts';
 import { writeKind } from '../../../p2p/write-id.ts';
-import { BUCKET, FOLDER, MoveTeam, textOf, type TeamOptions } from './team.ts';
+import { apart, Desk, lettersOf, SCAN_MS, spread } from './desk.ts';
+import { BUCKET, FOLDER, MoveTeam } from './team.ts';
 import { nameOf } from './users.ts';
-
-/** Covers a periodic scan for conflicts. */
-const SCAN_MS = 12 * 60_000;
-
-/** Each letter of a text is a paragraph, so that edits of different letters can be merged. */
-const spread = (letters: string): string => letters.replaceAll(/./g, '$&\n\n');
-const lettersOf = (version: { readonly value: Uint8Array | undefined }): string =>
-  isLive(version) ? textOf(version).replaceAll('\n', '') : '-';
-
-class Desk {
-  readonly #team: MoveTeam;
-  readonly #name: string;
-
-  constructor(team: MoveTeam, name: string) {
-    this.#team = team;
-    this.#name = name;
-  }
-
-  get ports() {
-    return this.#team.portsOf(this.#name);
-  }
-
-  read(key: string): Promise<ReadOutcome> {
-    return this.#team.finish(this.ports.keys.read(nameOf(key)));
-  }
-
-  /** `undefined` deletes. */
-  async write(key: string, letters: string | undefined, isBlind = false): Promise<void> {
-    await this.writeOver(key, letters, isBlind ? { context: '' } : await this.read(key));
-  }
-
-  async writeOver(key: string, letters: string | undefined, { context }: Pick<ReadOutcome, 'context'>): Promise<void> {
-    const content =
-      letters === undefined
-        ? { value: undefined, contentType: '' }
-        : { value: Buffer.from(spread(letters)), contentType: 'text/markdown' };
-    await this.#team.finish(this.ports.keys.write({ ...nameOf(key), ...content, context }));
-  }
-
-  /** Moves along a path such as `ab bc`. */
-  async move(path: string): Promise<void> {
-    for (const [from = '', to = ''] of path.split(' '))
-      await this.#team.finish(moveKey(this.ports, nameOf(from), nameOf(to)));
-  }
-
-  /** Moves like a device that has only these states of some keys. */
-  moveAfterReading(outdated: Readonly<Record<string, ReadOutcome>>, from: string, to: string): Promise<void> {
-    const { keys } = this.ports;
-    const read: typeof keys.read = async (name) => outdated[name.key] ?? keys.read(name);
-    return this.#team.finish(moveKey({ ...this.ports, keys: { ...keys, read } }, nameOf(from), nameOf(to)));
-  }
-
-  /** Follows the moves of a key, and stops after the first write. */
-  async followOneWrite(key: string): Promise<void> {
-    const { keys } = this.ports;
-    const write: typeof keys.write = (put) => keys.write(put).then(() => Promise.reject(new Error('stopped')));
-    const following = followMoves({ ...this.ports, keys: { ...keys, write } }, nameOf(key), await this.read(key));
-    await assert.rejects(this.#team.finish(following), /stopped/);
-  }
-
-  /** The origins of each sibling, joined. */
-  async originsAt(key: string): Promise<readonly string[]> {
-    const records = (await this.read(key)).siblings.map((version) => counted(this.ports, nameOf(key), version));
-    return (await this.#team.finish(Promise.all(records))).map(({ origins }) => [...new Set(origins)].join());
-  }
-}
-
-/** Starts with `a` = 123 and `b` = 789, runs `work` during a partition, and returns the live titles after it. */
-async function apart(work: (ada: Desk, ben: Desk) => Promise<void>, options: TeamOptions = {}) {
-  const team = new MoveTeam({ members: 2, exchangeIntervalMs: 2_000, ...options });
-  const [ada, ben] = [new Desk(team, 'ada'), new Desk(team, 'ben')];
-  await team.run(2_000);
-  await ada.write('a', '123');
-  await ada.write('b', '789');
-  const heal = team.sim.network.block([['ada', 'ben']]);
-  await work(ada, ben);
-  heal();
-  await team.run(40_000);
-  const titles: Record<string, string> = {};
-  for (const title of team.titles) {
-    const { siblings } = await ben.read(title);
-    if (siblings.some(isLive)) titles[title] = siblings.map(lettersOf).sort().join(' ');
-  }
-  return { team, ben, titles };
-}
 
 /** Leaves two rival copies of `a` at `c`. */
 async function moveBothToC(ada: Desk, ben: Desk): Promise<void> {
@@ -348,6 +266,70 @@ for (const isOutdated of [false, true])
     const { siblings } = await ben.read('c');
     assert.deepEqual(siblings.filter(({ past }) => isIn(past, edit)).map(lettersOf), ['X2Y']);
   });
+
+for (const [edit, expected] of [
+  ['12Y', 'X2Y'],
+  ['Y23', 'X23 Y23'],
+] as const)
+  test(`copies that were joined in opposite directions end at one key, as ${expected}`, async (t) => {
+    let ignored: readonly string[] = [MOVES_BUCKET, BUCKET];
+    const { team, ben } = await apart(
+      async (ada, other) => {
+        await ada.move('ac');
+        await ada.write('c', 'X23');
+        await other.move('ad');
+        await other.write('d', edit);
+      },
+      { defect: { ignores: ({ bucket }) => ignored.includes(bucket) } },
+    );
+    const { keys } = ben.ports;
+    const log = await team.finish(keys.read({ bucket: MOVES_BUCKET, key: logOf(nameOf('a')) }));
+    const before = new Map([
+      ['c', await ben.read('c')],
+      ['d', await ben.read('d')],
+    ]);
+    const read: typeof keys.read = async (name) => before.get(name.key) ?? keys.read(name);
+    // Each member knows other moves, and has not seen the other's join.
+    for (const { arrival } of await team.finish(readMoves(ben.ports, logOf(nameOf('a'))))) {
+      const { mock } = t.mock.method(Acts.prototype, 'fateOf', () => {
+        const place = arrivalsIn(covering([...before.values()].flatMap(({ siblings }) => siblings)));
+        return { isLive: true, place: place.find(({ id }) => id === arrival.id), overruled: [] };
+      });
+      await team.finish(resolveLog({ ...ben.ports, keys: { ...keys, read } }, logOf(nameOf('a')), log));
+      mock.restore();
+    }
+    const shown = async (): Promise<readonly string[]> => {
+      const reads = [await ben.read('c'), await ben.read('d')];
+      return reads.map(({ siblings }) => siblings.map(lettersOf).sort().join(' ')).sort();
+    };
+    assert.deepEqual(await shown(), [`- ${edit}`, '- X23'].sort());
+    ignored = [];
+    await team.run(SCAN_MS);
+    assert.deepEqual(await shown(), ['-', expected]);
+    const key = (await ben.read('c')).siblings.some(isLive) ? 'c' : 'd';
+    await ben.write(key, 'Z23');
+    await team.run(SCAN_MS);
+    assert.deepEqual([await shown(), team.failedProofs], [['-', 'Z23'], []]);
+  });
+
+// A long chain of moves can make one of the notes look like an ancestor of the other.
+test('an edit beside its deletion does not absorb another note that moved with it', async (t) => {
+  const team = new MoveTeam({ members: 2, exchangeIntervalMs: 2_000 });
+  const [ada, ben] = [new Desk(team, 'ada'), new Desk(team, 'ben')];
+  await team.run(2_000);
+  const heal = team.sim.network.block([['ada', 'ben']]);
+  await ada.write('a', '123');
+  await ben.write('a', '456');
+  heal();
+  await team.run(10_000);
+  await ada.move('ac');
+  t.mock.method(Acts.prototype, 'basesOf', (_: VersionAt, other: VersionAt) => [other]);
+  const past = covering((await ada.read('c')).siblings.filter((one) => lettersOf(one) === '123'));
+  for (const content of [{ value: Buffer.from(spread('12X')), contentType: 'text/markdown' }, DELETED_CONTENT])
+    await team.finish(ben.ports.keys.write({ ...nameOf('c'), ...content, past }));
+  await team.run(40_000);
+  assert.deepEqual((await ben.read('c')).siblings.filter(isLive).map(lettersOf).sort(), ['12X', '456']);
+});
 
 test('in a last-writer-wins bucket, a write during the move reaches the new key', async () => {
   const team = new MoveTeam({ members: 2, settings: { ...FOLDER, resolution: 'lww' } });

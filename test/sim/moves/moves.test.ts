@@ -15,6 +15,7 @@ test(`seeds 1 to ${SEEDS} lose no edit, double no note and come to rest`, async 
   for (const seed of new Set([...Array.from({ length: SEEDS }, (_, index) => index + 1), ...REGRESSIONS])) {
     const run = await runMoves(seed);
     assert.equal(run.violation?.message, undefined, `seed ${seed}`);
+    assert.deepEqual(run.failedProofs, [], `seed ${seed}`);
     moves += run.moves;
   }
   assert.ok(moves > SEEDS, 'the runs must move notes');

@@ -17,6 +17,7 @@ export interface MoveRun {
   readonly notes: number;
   readonly conflicts: number;
   readonly wrongAnswers: number;
+  readonly failedProofs: readonly string[];
 }
 
 export interface RunOptions extends Pick<TeamOptions, 'defect' | 'print'> {
@@ -50,7 +51,11 @@ export async function runMoves(
   const users = new Users(team);
   const { queue } = team.sim;
   const saboteur = sabotage && new Sabotage(sabotage, new SeededRandom(seed, sabotage), wrongAnswersMax);
-  const counts = () => ({ moves: users.moves, wrongAnswers: saboteur?.wrongAnswers ?? 0 });
+  const counts = () => ({
+    moves: users.moves,
+    wrongAnswers: saboteur?.wrongAnswers ?? 0,
+    failedProofs: team.failedProofs,
+  });
   try {
     await team.run(START_MS);
     for (const title of TITLES.slice(0, 3)) team.spawn(users.create('ada', nameOf(title), true));

@@ -13,8 +13,10 @@ import { QUIET, type SimOptions } from '../plans/options.ts';
 import { Simulator, UNWATCHED } from '../world/simulator.ts';
 import { systemClock } from '../../../main/base/runtime/clock.ts';
 import { INTERNAL_BUCKETS } from '../../../main/base/formats/internal-buckets.ts';
+import { trackFailedProofs } from '../../../main/data/moves/proofs/failures.ts';
 
 export const BUCKET = 'notes';
+export const LWW_BUCKET = 'cache';
 export const FOLDER: BucketSettings = { ...DEFAULT_SETTINGS, n: 'all', w: 2, merging: 'auto' };
 
 /** A deliberate bug, for testing the checker. */
@@ -26,6 +28,7 @@ export interface Defect {
 
 export interface TeamOptions extends Partial<SimOptions> {
   readonly settings?: BucketSettings;
+  readonly hasLwwBucket?: boolean;
   readonly defect?: Defect;
   /** Adds the registry of permanent ids, and receives each member's notices. */
   readonly onIdNotice?: (member: string, notice: Notice) => void;
@@ -42,6 +45,8 @@ export class MoveTeam {
   lastWriteMs = 0;
   /** The keys that were written to. They include numbered ones, to which a repair moves one of two records. */
   readonly titles = new Set<string>();
+  /** The name of each proof that has failed at a member. */
+  readonly failedProofs: string[] = [];
   readonly #options: TeamOptions;
   readonly #ports = new Map<string, CountPorts>();
   /** The durable rows of each member's lines. */
@@ -57,6 +62,7 @@ export class MoveTeam {
       { name: BUCKET, settings: options.settings ?? FOLDER },
       { name: MOVES_BUCKET, settings: INTERNAL_BUCKETS[MOVES_BUCKET].settings },
       { name: COUNTS_BUCKET, settings: INTERNAL_BUCKETS[COUNTS_BUCKET].settings },
+      ...(options.hasLwwBucket ? [{ name: LWW_BUCKET, settings: { ...FOLDER, resolution: 'lww' as const } }] : []),
       ...(options.onIdNotice ? [{ name: IDS_BUCKET, settings: INTERNAL_BUCKETS[IDS_BUCKET].settings }] : []),
     ];
     this.sim = new Simulator(
@@ -158,8 +164,19 @@ export class MoveTeam {
     const bucketSettings = (bucket: string): BucketSettings =>
       options.buckets.find((one) => one.name === bucket)?.settings ?? DEFAULT_SETTINGS;
     const nowMs = (): number => queue.nowMs;
+    const failedProofs = trackFailedProofs((_level, _message, facts) => {
+      const { key, proof } = facts as Readonly<Record<'key' | 'proof', string>>;
+      this.failedProofs.push(proof);
+      this.#options.print?.(`${queue.nowMs.toFixed()} ${name} ${key}: the proof "${proof}" fails`);
+    });
     const ports: CountPorts = {
-      keys: openKeys({ execute, clock: { ...systemClock, nowMs }, keyOrder: new KeyOrder(), bucketSettings }),
+      keys: openKeys({
+        execute,
+        clock: { ...systemClock, nowMs },
+        keyOrder: new KeyOrder(),
+        bucketSettings,
+        failedProofs,
+      }),
       bucketSettings,
       clock: { ...systemClock, wallMs: () => member.now().wallMs },
       self: name,

@@ -47,9 +47,9 @@ const NEEDLESS_CONFLICTS: Limits = {
     description:
       'A record without a birth that was never moved or undeleted stays a sibling of a record that it meets at its key.',
   },
-  'opposite-joins': {
+  'unproven-edit-beside-deletion': {
     description:
-      'Two members that know different moves of a record can join its rival copies in opposite directions. Both keys then keep their versions, as conflicts.',
+      'An edit whose merge had no proof counts as a new edit, so a deletion that had seen it at the old key and arrives later ends as a conflict.',
   },
   'expiry-at-reused-title': {
     description:

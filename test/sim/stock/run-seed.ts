@@ -16,6 +16,7 @@ export interface StockRun {
   readonly violation: Violation | undefined;
   readonly changes: number;
   readonly retries: number;
+  readonly failedProofs: readonly string[];
 }
 
 /** These destroy acknowledged writes, or the rows of a member's lines, which this simulation keeps in memory. */
@@ -68,7 +69,7 @@ export async function runStock(seed: number, options: Pick<TeamOptions, 'defect'
     if (!(error instanceof Violation)) throw error;
     violation = error;
   }
-  return { violation, changes: users.changes.length, retries: users.retries };
+  return { violation, changes: users.changes.length, retries: users.retries, failedProofs: team.failedProofs };
 }
 
 /** C1: a count includes each acknowledged change of its record once, each other one at most once, and nothing else. */

@@ -9,6 +9,7 @@ import type { AwaitedDeletion, MovePorts } from '../ports.ts';
 import { readKeyHistory } from '../record/lineage.ts';
 import { arrivalsIn } from '../record/marks.ts';
 import { carryDeleted, historyStart, lastDeleted } from './survivors.ts';
+import { isUnproven } from '../proofs/proof.ts';
 
 const schema = v.object({
   name: v.object({ bucket: v.string(), key: v.string() }),
@@ -27,7 +28,7 @@ export async function awaitDeletedVersions(scope: Scope, store: Pick<Store, 'met
       if (deletion.writtenAt > historyStart(ports, name.bucket)) {
         const key = await readKeyHistory(ports, name);
         const last = key.lineage.isComplete ? lastDeleted(ports, key, awaited) : undefined;
-        if (last === undefined || !(await carryDeleted(ports, key, last))) return 'retry';
+        if (last === undefined || !(await carryDeleted(ports, key, last).catch(isUnproven))) return 'retry';
       }
       return rows.remove(idOf(awaited)).then(() => 'done');
     },

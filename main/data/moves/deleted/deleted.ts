@@ -1,6 +1,6 @@
 /** Handles deletions that meet moves: carries them to the new key, and moves deleted records out of reused keys. */
 import { contextOfToken, covers, difference, EMPTY_CONTEXT, isExpiry, union, unionOf } from '../../../../p2p/index.ts';
-import type { CausalContext, EarlierVersion, ReadSibling } from '../../../../p2p/index.ts';
+import type { CausalContext, EarlierVersion, KeyState, ReadSibling } from '../../../../p2p/index.ts';
 import { isByMember } from '../../../../p2p/write-id.ts';
 import { movementsIn } from '../../../base/formats/movements.ts';
 import type { KeyName } from '../../../contract/index.ts';
@@ -25,21 +25,23 @@ import {
 } from '../record/origin.ts';
 import { carryDeleted, lastOrAwait } from './survivors.ts';
 import { unusedKey } from '../moving/unused-key.ts';
-import { DELETED_CONTENT, DEPARTED, isDeletion, writeStep } from '../moving/writes.ts';
+import { DELETED_CONTENT, DEPARTED, isDeletion } from '../moving/writes.ts';
+import { type Deleted, proveDeleted, SAME, whyUnproven } from '../proofs/proof.ts';
+import { type KeyRead, replaceVersions } from '../proofs/replace.ts';
 
 /**
  * Moves a deleted record to a free key, where the Trash lists it. Its late edits follow it there.
- * @param source The key's context when the caller found the record. With a newer context, a move that another member
+ * @param state The key's state when the caller found the record. With a newer one, a move that another member
  * has just finished would be made again, to a second key.
  * @param context Covers versions of the record, but none of the key's siblings.
  */
 export async function moveDeleted(
   ports: MovePorts,
-  { from, source }: { readonly from: KeyName; readonly source: CausalContext },
+  { from, state }: { readonly from: KeyName; readonly state: KeyState },
   record: Omit<Counted, 'version'>,
   context: CausalContext,
 ): Promise<KeyName> {
-  const log = logOf(from);
+  const [log, source] = [logOf(from), contextOf(state)];
   const arrivalAt = (to: KeyName) => ({ log, id: hashOfParts(log, logOf(to), record.origins[0]), depth: 1 });
   const isBegun = (siblings: readonly ReadSibling[], name: KeyName): boolean =>
     hasMark(covering(siblings), arrivalMark(arrivalAt(name))) && !hasMark(source, departureMark(arrivalAt(name)));
@@ -50,11 +52,12 @@ export async function moveDeleted(
   const parts = hasArrival ? {} : { parts: [context, ...record.origins.map((one) => rebirthMarks(from, one))] };
   const at = ports.clock.wallMs();
   await addMove(ports, { id, from, to, arrival, context, ...parts, versions: [], at, isDeleted: true });
-  await writeStep(ports, to, DELETED_CONTENT, {
+  await replaceVersions(ports, { name: to, siblings: [] }, DELETED_CONTENT, {
     id: [id],
     past: unionOf([arrivalMark(arrival), countedRecordMarks(stayOf(arrival), record), folderMarksIn(context)]),
   });
-  await writeStep(ports, from, DEPARTED, { id: [id], past: union(context, departureMark(arrival)) });
+  const step = { id: [id], past: union(context, departureMark(arrival)) };
+  await replaceVersions(ports, { name: from, siblings: state.siblings }, DEPARTED, step);
   return to;
 }
 
@@ -136,7 +139,8 @@ async function carryMovements(
     const sum = aligned(held, [deleted]);
     if (sum === held) continue;
     const past = union(covering([holder]), countedRecordMarks(stayOf(home.arrival), sum));
-    await writeStep(ports, home.name, sum.version, { id: [move.id, holder.dot, deletion.dot], past });
+    const step = { id: [move.id, holder.dot, deletion.dot], past };
+    await replaceVersions(ports, { name: home.name, siblings: home.read.siblings }, sum.version, step, SAME);
   }
   return true;
 }
@@ -178,9 +182,9 @@ async function deleteCopy(
       lineage.hasArrival(context, move.arrival) &&
       !acts.fateOf([{ name: move.to, context }], ends).isLive,
   );
-  const copies: readonly Pick<EarlierVersion, 'past' | 'dot' | 'attempts'>[] = [
+  const copies: readonly Pick<EarlierVersion, 'past' | 'dot' | 'attempts' | 'writtenAt'>[] = [
     ...kept,
-    ...dropped.flatMap(({ context, versions }) => versions.map((dot) => ({ past: context, dot }))),
+    ...dropped.flatMap(({ context, versions, at }) => versions.map((dot) => ({ past: context, dot, writtenAt: at }))),
   ];
   // Several writes at the old key can imply one deletion. Carrying it twice would conflict with its undelete.
   const isUndelete = (one: ReadSibling): boolean =>
@@ -188,6 +192,12 @@ async function deleteCopy(
   if (copies.length === 0 || (!hasLeft && own.some(isUndelete))) return 'survived';
   // If rival copies met at one key, the carried deletion is a sibling of its source, and must not be carried again.
   if (isSameKey(move.from, move.to) && copies.every(({ dot }) => covers(sibling.past, dotOf(dot)))) return 'deleted';
+  // Replaced copies need the proof too, because the next key will trust this deletion.
+  const proof = { kind: 'deleted', by: ends, evidence: acts.evidence } as const;
+  const proven = Promise.all(copies.map((one) => proveDeleted(ports, move.to, one, proof)));
+  const failure = await proven.then(() => undefined, whyUnproven);
+  if (failure !== undefined) return failure === 'pending' ? 'waiting' : 'survived';
+  const there = { name: move.to, siblings: history.siblings };
   const id = [...carried.upper.keys(), ...copies.map(({ dot }) => dot).toSorted()];
   const past = covering(copies);
   let marks = unionOf([past, carried, hasLeft ? otherTeamMark(past, stay) : EMPTY_CONTEXT]);
@@ -198,10 +208,10 @@ async function deleteCopy(
     const older = kept.filter((one) => acts.contains(late, { name: move.to, version: one }));
     const record = unionOf([arrivalMark(move.arrival), folderMarksIn(past), countedRecordMarks(stay, late)]);
     const over = unionOf([covering(older), record, carriedMark(move, version), recoveredMark(version)]);
-    const token = await writeStep(ports, move.to, version, { id, past: over });
+    const token = await replaceVersions(ports, there, version, { id, past: over }, proof);
     marks = union(marks, contextOfToken(move.to.bucket, move.to.key, token));
   }
-  await writeStep(ports, move.to, isExpiry(sibling) ? sibling : DELETED_CONTENT, { id, past: marks });
+  await replaceVersions(ports, there, isExpiry(sibling) ? sibling : DELETED_CONTENT, { id, past: marks }, proof);
   return 'deleted';
 }
 
@@ -232,8 +242,11 @@ export async function settleUnedited(
     const over = covering(replaced);
     const past = survives ? union(over, marksToKeep(lineage, over, lineage.arrivalsOf(value.past))) : over;
     const content = survives ? (await counted(ports, name, value, deletions)).version : DELETED_CONTENT;
-    const context = survives ? '' : await repeatDeleted(ports, { name, lineage, acts }, [value], covering(deletions));
-    await writeStep(ports, name, content, { id: replaced.map(({ dot }) => dot), context, past, isCopy: true });
+    const proof = { kind: 'deleted', by: ends, evidence: acts.evidence } as const;
+    const key = { name, siblings, lineage, acts };
+    const context = survives ? '' : await repeatDeleted(ports, key, [value], { deleted: covering(deletions), proof });
+    const step = { id: replaced.map(({ dot }) => dot), context, past, isCopy: true };
+    await replaceVersions(ports, key, content, step, survives ? SAME : proof);
     return 'changed';
   }
   return undefined;
@@ -245,15 +258,18 @@ export async function settleUnedited(
  */
 export async function repeatDeleted(
   ports: MovePorts,
-  { name, lineage, acts }: { readonly name: KeyName; readonly lineage: Lineage; readonly acts: Acts },
+  key: KeyRead & { readonly lineage: Lineage; readonly acts: Acts },
   values: readonly ReadSibling[],
-  deleted: CausalContext,
+  { deleted, proof }: { readonly deleted: CausalContext; readonly proof: Deleted },
 ): Promise<string> {
+  const { name, lineage, acts } = key;
+  // The deleted version must not return if the deletion that follows it is refused.
+  for (const value of values) await proveDeleted(ports, name, value, proof);
   const { versions } = await ports.keys.history(name);
   const seen = covering(values);
   const last = versions.find((one) => isLive(one) && isIn(deleted, one) && lineage.isSameNote(covering([one]), seen));
   if (last === undefined || isIn(seen, last)) return '';
   const replaced = [...values.filter((version) => acts.contains({ name, version: last }, { name, version })), last];
   const id = [...values, last].map(({ dot }) => dot);
-  return writeStep(ports, name, last, { id, kind: 'relink', past: covering(replaced) });
+  return replaceVersions(ports, key, last, { id, kind: 'relink', past: covering(replaced) }, proof);
 }

@@ -12,7 +12,8 @@ import { type Lineage, readKeyHistory } from '../record/lineage.ts';
 import { closingMarks, deletionMark, deletionsOf, hasLeftTeam, resumedMark } from '../record/marks.ts';
 import { hasDeleted, isDisplaced, staysOf } from '../record/origin.ts';
 import type { MovePorts } from '../ports.ts';
-import { writeStep } from '../moving/writes.ts';
+import { type Deleted, SAME } from '../proofs/proof.ts';
+import { replaceVersions } from '../proofs/replace.ts';
 
 /**
  * Marks a displaced value that survives its deletion as undeleted. `followAndSeparate` then moves one record away.
@@ -28,9 +29,9 @@ export async function keepDisplaced(
 ): Promise<'changed' | 'waiting' | undefined> {
   for (const version of siblings.filter((one) => isDisplaced(lineage, one, siblings) && !lineage.departureOf(one))) {
     const deletions = replacedDeletions({ name, context: version.past }, lineage, [...siblings, ...earlier]);
-    const survives = await outlivesAll(ports, { name, version }, deletions);
-    if (survives === undefined) return 'waiting';
-    if (!survives) continue;
+    const fate = await fateUnder(ports, { name, version }, deletions);
+    if (fate === 'waiting') return fate;
+    if (fate !== 'survives') continue;
     const over = union(covering(siblings), closingMarks(covering(siblings)));
     const record = await counted(ports, name, version, siblings);
     const past = unionOf([
@@ -39,7 +40,8 @@ export async function keepDisplaced(
       ...lineage.arrivalsOf(version.past).map((arrival) => resumedMark(over, arrival)),
       await marksFor(ports, name, version.past, record),
     ]);
-    await writeStep(ports, name, record.version, { id: ['displaced', version.dot], past, isCopy: true });
+    const step = { id: ['displaced', version.dot], past, isCopy: true };
+    await replaceVersions(ports, { name, siblings }, record.version, step, SAME);
     return 'changed';
   }
   return undefined;
@@ -48,20 +50,21 @@ export async function keepDisplaced(
 /**
  * Whether a value survives those deletions of its record that other records have replaced.
  * @param stay The key of the deletions, and a context that the record had there.
- * @returns `undefined` while a move of the record is still arriving.
+ * @returns The proof to check if it does not. `waiting` while a move of the record is still arriving.
  */
-export async function outlives(ports: MovePorts, value: VersionAt, stay: Writes): Promise<boolean | undefined> {
+export async function outlives(ports: MovePorts, value: VersionAt, stay: Writes) {
   const { history, lineage } = await readKeyHistory(ports, stay.name);
-  return outlivesAll(ports, value, replacedDeletions(stay, lineage, [...history.siblings, ...history.versions]));
+  return fateUnder(ports, value, replacedDeletions(stay, lineage, [...history.siblings, ...history.versions]));
 }
 
-async function outlivesAll(
+async function fateUnder(
   ports: MovePorts,
   { name, version }: VersionAt,
-  deletions: readonly Deletion[],
-): Promise<boolean | undefined> {
+  by: readonly Deletion[],
+): Promise<Deleted | 'survives' | 'waiting'> {
   const acts = await Acts.read(ports, [writesOf(name, version)]);
-  return acts?.survives(name, version, deletions);
+  if (acts === undefined) return 'waiting';
+  return acts.survives(name, version, by) ? 'survives' : { kind: 'deleted', by, evidence: acts.evidence };
 }
 
 /** Represents each replaced deletion by the first write over it. Later writes may have seen more of the record. */

@@ -6,6 +6,7 @@ import {
   difference,
   EMPTY_CONTEXT,
   intersection,
+  type KeyState,
   type ReadOutcome,
   type ReadSibling,
   union,
@@ -34,7 +35,8 @@ import {
   stayOf,
 } from '../record/origin.ts';
 import { unusedKey } from '../moving/unused-key.ts';
-import { type Content, DEPARTED, writeStep } from '../moving/writes.ts';
+import { type Content, DEPARTED } from '../moving/writes.ts';
+import { replaceVersions } from '../proofs/replace.ts';
 
 /** The versions that one deletion replaced at a key with several records. */
 interface Twins {
@@ -57,17 +59,20 @@ export async function revive(
   const to = beside === undefined && first.siblings.some(isLive) ? await freeKey(ports, name, origin) : name;
   if (to === undefined) return name;
   const read = to === name ? first : await ports.keys.read(to);
+  // A late edit has followed the record to the free key, and has revived it there.
+  if (to !== name && read.siblings.some(isLive)) return to;
   const id = [origin, ...read.siblings.map(({ dot }) => dot)];
   const over = contextOf(read);
   const past = beside ?? union(over, await marksToRestore(ports, to, over, origin, id.join()));
   // Add the device, as a deletion may see only one of two equal undeletes. Without auto-merge, the two would conflict.
   if (isFollowedIn(ports, to.bucket)) id.push(ports.self ?? randomUUID());
+  const target = { name: to, siblings: read.siblings };
   const step = { id, context: beside ? '' : read.context, past, kind: 'revive' } as const;
-  const context = base ? await writeStep(ports, to, base, { ...step, id: [...id, 'base'] }) : step.context;
+  const context = base ? await replaceVersions(ports, target, base, { ...step, id: [...id, 'base'] }) : step.context;
   for (const content of contents) {
     // At another key, only a mark tells later merges which version the record continues.
     const isMarked = to !== name && 'past' in content && isFollowedIn(ports, bucket);
-    await writeStep(ports, to, content, {
+    await replaceVersions(ports, target, content, {
       ...step,
       context,
       past: isMarked ? union(past, recoveredMark(content)) : past,
@@ -106,17 +111,16 @@ async function contextBeside(
 async function freeKey(ports: MovePorts, name: KeyName, origin: string): Promise<KeyName | undefined> {
   const deleted = await deletedAt(ports, name, origin);
   if (deleted === undefined) return undefined;
-  const { source, record, context } = deleted;
+  const { state, record, context } = deleted;
   // A deletion of release 0.3 or earlier has no mark that a move could carry.
-  if (!isFollowedIn(ports, name.bucket) || !hasDeletion(source)) return unusedKey(ports, name);
-  const to = await moveDeleted(ports, { from: name, source }, record, context);
+  if (!isFollowedIn(ports, name.bucket) || !hasDeletion(contextOf(state))) return unusedKey(ports, name);
+  const to = await moveDeleted(ports, { from: name, state }, record, context);
   await followMoves(ports, name, await ports.keys.read(name));
   return to;
 }
 
 interface Deleted {
-  /** The context of the key. */
-  readonly source: CausalContext;
+  readonly state: KeyState;
   readonly record: Omit<Counted, 'version'>;
   /** Covers the record's last version. */
   readonly context: CausalContext;
@@ -133,7 +137,7 @@ async function deletedAt(ports: MovePorts, name: KeyName, origin: string): Promi
   // A version carried from a rival copy lacks the record's folder marks, so collect them from all its versions.
   const folders = folderMarksIn(covering(own.map(({ version }) => version)));
   return {
-    source: contextOf(history),
+    state: history,
     record: { origins: [origin], movements: unionOf(own.map(({ movements }) => movements)) },
     context:
       last === undefined ? marksOfStay(name, covering(siblings), origin) : union(covering([last.version]), folders),
@@ -162,8 +166,8 @@ export async function planRevival(
   over: CausalContext,
 ): Promise<Revival | undefined> {
   const deleted = await deletedAt(ports, from, origin);
-  if (deleted === undefined || !hasDeletion(deleted.source)) return undefined;
-  const { record, context } = deleted;
+  if (deleted === undefined || !hasDeletion(contextOf(deleted.state))) return undefined;
+  const { state, record, context } = deleted;
   const seen = arrivalsIn(context);
   const id = hashOfParts(logOf(from), logOf(to), origin, ...seen.map((one) => one.id).toSorted());
   const arrival = { log: logOf(from), id, depth: depthAfter(seen, 'forward') };
@@ -174,7 +178,8 @@ export async function planRevival(
       await addMove(ports, { id, from, to, arrival, context, versions: [], at: ports.clock.wallMs(), isDeleted: true });
     },
     async finish() {
-      await writeStep(ports, from, DEPARTED, { id: [id], past: union(context, departureMark(arrival)) });
+      const step = { id: [id], past: union(context, departureMark(arrival)) };
+      await replaceVersions(ports, { name: from, siblings: state.siblings }, DEPARTED, step);
       await followMoves(ports, from, await ports.keys.read(from));
     },
   };
@@ -202,8 +207,8 @@ export async function logReturn(ports: MovePorts, origin: string, from: KeyName,
 /** Gives a free key to a record of which `name` has no trace. The log entry lets ids and later imports find it. */
 export async function moveUntraced(ports: MovePorts, name: KeyName, origin: string): Promise<KeyName> {
   const record = { origins: [origin], movements: EMPTY_CONTEXT };
-  const source = contextOf(await ports.keys.read(name));
-  const to = await moveDeleted(ports, { from: name, source }, record, birthMarks(name, '', origin));
+  const state = await ports.keys.read(name);
+  const to = await moveDeleted(ports, { from: name, state }, record, birthMarks(name, '', origin));
   await followMoves(ports, name, await ports.keys.read(name));
   return to;
 }

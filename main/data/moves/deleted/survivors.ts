@@ -6,14 +6,17 @@ import { isByMember } from '../../../../p2p/write-id.ts';
 import { covering, hasLatest, isIn, isLive, latestVersions } from '../../../base/formats/versions.ts';
 import { DAY_MS } from '../../../shared/time-of-day.ts';
 import { carryLateEdit } from '../late/carry.ts';
-import { mergeValues } from '../late/merge-base.ts';
-import { isDeletion, writeStep } from '../moving/writes.ts';
+import { mergeProof, mergeValues } from '../late/merge-base.ts';
+import { forPerson, isDeletion } from '../moving/writes.ts';
 import { type AwaitedDeletion, isFollowedIn, type MovePorts } from '../ports.ts';
-import { Acts, type VersionAt, writesOf } from '../record/acts.ts';
-import { counted, isSameRecord } from '../record/counted.ts';
+import { Acts, writesOf } from '../record/acts.ts';
+import { counted } from '../record/counted.ts';
 import type { KeyHistory } from '../record/lineage.ts';
 import { hasOpenDeletion, recoveredMark } from '../record/marks.ts';
 import { hasDeleted, sharesStay } from '../record/origin.ts';
+import { compareOrigins } from '../proofs/check.ts';
+import { type Proof, whyUnproven } from '../proofs/proof.ts';
+import { type KeyRead, replaceVersions } from '../proofs/replace.ts';
 
 /** Whether a deletion covers writes that the values beside it lack. This needs no reads. */
 export function hidesEdits(siblings: readonly ReadSibling[]): boolean {
@@ -101,7 +104,7 @@ export async function mergeDeleted(ports: MovePorts, key: KeyHistory) {
     for (const version of latestVersions([...values, ...deleted])) {
       // A member's write is merged too, because a writer who keeps saving has not seen it.
       if (!deleted.has(version) && !isByMember(version)) continue;
-      if (await recover(ports, { name, version }, { acts, survivors, isDeleted: deleted.has(version) }))
+      if (await recover(ports, { name, siblings }, version, { acts, survivors, isDeleted: deleted.has(version) }))
         return 'changed';
     }
   }
@@ -111,21 +114,27 @@ export async function mergeDeleted(ports: MovePorts, key: KeyHistory) {
 /** Returns false if the version is already a sibling, and clashes with every survivor. */
 async function recover(
   ports: MovePorts,
-  { name, version }: VersionAt,
+  key: KeyRead,
+  version: ReadSibling,
   { acts, survivors, isDeleted }: { acts: Acts; survivors: readonly ReadSibling[]; isDeleted: boolean },
 ): Promise<boolean> {
   const mark = survivors.includes(version) ? EMPTY_CONTEXT : recoveredMark(version);
-  const write = (content: ReadSibling, inputs: readonly ReadSibling[]) => {
+  const write = (content: ReadSibling, inputs: readonly ReadSibling[], proof?: Proof) => {
     const step = { id: inputs.map(({ dot }) => dot), past: union(covering(inputs), mark), isCopy: true };
-    return writeStep(ports, name, content, step).then(() => true);
+    return replaceVersions(ports, key, content, step, proof).then(() => true as const);
   };
-  const late = await counted(ports, name, version);
+  const late = await counted(ports, key.name, version);
+  let sibling = version;
   for (const holder of survivors.filter((one) => one !== version)) {
-    const held = await counted(ports, name, holder);
+    const held = await counted(ports, key.name, holder);
     // Siblings that moved together share one stay, so only their origins tell their records apart.
-    if (held.origins.length > 0 && late.origins.length > 0 && !isSameRecord(held, late)) continue;
+    if (compareOrigins(held.origins, late.origins) === 'different') continue;
     const merged = await mergeValues(ports, acts, held, late);
-    if (merged) return write({ ...holder, value: merged.value, contentType: merged.contentType }, [version, holder]);
+    if (merged === undefined) continue;
+    const content = { ...holder, value: merged.value, contentType: merged.contentType };
+    const result = await write(content, [version, holder], mergeProof(acts, held, late)).catch(whyUnproven);
+    if (result === true) return true;
+    if (result === 'failed') sibling = forPerson(version);
   }
-  return isDeleted && write(version, [version]);
+  return isDeleted && write(sibling, [version]);
 }

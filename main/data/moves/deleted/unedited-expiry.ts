@@ -8,7 +8,7 @@ import { repeatDeleted } from './deleted.ts';
 import { expiredBy } from './expired.ts';
 import { loadLineage } from '../record/lineage.ts';
 import type { MovePorts } from '../ports.ts';
-import { writeStep } from '../moving/writes.ts';
+import { replaceVersions } from '../proofs/replace.ts';
 
 /** Writes an overruled expiry again over the key's values, unless they have a user's act that it had not seen. */
 export async function expireUnedited(
@@ -32,7 +32,9 @@ export async function expireUnedited(
   const replaced = [...siblings, ...overruled];
   const id = replaced.map(({ dot }) => dot);
   if (expiries.length > 1 || expiries.some((one) => expiredBy(one, versions) === undefined)) return undefined;
-  const context = await repeatDeleted(ports, { name, lineage, acts }, siblings, covering(expiries));
-  await writeStep(ports, name, expiry, { id, context, past: covering(replaced) });
+  const key = { name, siblings, lineage, acts };
+  const proof = { kind: 'deleted', by: ends, evidence: acts.evidence } as const;
+  const context = await repeatDeleted(ports, key, siblings, { deleted: covering(expiries), proof });
+  await replaceVersions(ports, key, expiry, { id, context, past: covering(replaced) }, proof);
   return 'expired';
 }

@@ -5,22 +5,25 @@
  * (`displaced.ts`).
  */
 import { covers, EMPTY_CONTEXT, union, unionOf } from '../../../../p2p/index.ts';
-import type { CausalContext, ReadOutcome, ReadSibling } from '../../../../p2p/index.ts';
+import type { CausalContext, HistoryOutcome, ReadOutcome, ReadSibling } from '../../../../p2p/index.ts';
 import { isByMember } from '../../../../p2p/write-id.ts';
+import { hashOfCanonical } from '../../../base/formats/values.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import { carryLateEdit } from './carry.ts';
 import { Cases } from './cases.ts';
-import { aligned, counted, joinEqualCreations, marksFor } from '../record/counted.ts';
+import { aligned, counted, isSameRecord, marksFor } from '../record/counted.ts';
 import { carryDeletions, settleUnedited, moveDeleted } from '../deleted/deleted.ts';
 import { keepDisplaced } from '../deleted/displaced.ts';
 import { hidesEdits, mergeDeleted } from '../deleted/survivors.ts';
-import { loadLineage, type Lineage } from '../record/lineage.ts';
-import { contextOf, covering, dotOf, isLive } from '../../../base/formats/versions.ts';
-import { arrivalsIn, closingMarks, departureMark, departuresIn } from '../record/marks.ts';
+import { type KeyHistory, type Lineage, loadLineage } from '../record/lineage.ts';
+import { covering, dotOf, isLive, writesSeenBy } from '../../../base/formats/versions.ts';
+import { arrivalsIn, closingMarks, departureMark, departuresIn, originMark } from '../record/marks.ts';
 import { folderMarksIn, hasOpenDeletion, isEnded } from '../record/marks.ts';
 import type { MovePorts } from '../ports.ts';
-import { marksToKeep, sharesStay } from '../record/origin.ts';
-import { type Content, DEPARTED, isDeletion, isDeparture, writeStep } from '../moving/writes.ts';
+import { isCreation, marksToKeep, sharesStay, staysOf } from '../record/origin.ts';
+import { type Content, DEPARTED, isDeletion, isDeparture } from '../moving/writes.ts';
+import { type Proof, SAME } from '../proofs/proof.ts';
+import { replaceVersions } from '../proofs/replace.ts';
 
 export interface Followed {
   /**
@@ -79,14 +82,11 @@ async function step(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise
     const record = await counted(ports, name, displaced);
     // A version carried from a rival copy lacks the record's folder marks, so collect them from the history.
     const folders = folderMarksIn(covering(versions.filter(({ past }) => sharesStay(lineage, past, displaced.past))));
-    await moveDeleted(ports, { from: name, source: contextOf(read) }, record, union(displaced.past, folders));
+    await moveDeleted(ports, { from: name, state: read }, record, union(displaced.past, folders));
     return 'changed';
   }
-  const results = new Set<string>();
-  for (const [edit, move] of late) if (isLive(edit)) results.add(await carryLateEdit(ports, move, edit, history));
-  if (results.has('waiting')) return 'waiting';
-  // If the record has moved back, its edits are carried to this same key, so `siblings` may be out of date.
-  if (results.has('changed')) return 'changed';
+  const proofs = await carryAll(ports, late, history);
+  if (typeof proofs === 'string') return proofs;
   const [obsolete, keeper] = [cases.obsolete(), cases.keeper()];
   if (obsolete.length === 0) {
     const settled = recovered === 'missing' ? undefined : await settleUnedited(ports, name, lineage, siblings);
@@ -101,8 +101,23 @@ async function step(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise
       ? { content: DEPARTED, past }
       : await rewritten(ports, name, keeper, union(past, marksOfKeeper(lineage, keeper, past)));
   const id = replaced.map(({ dot }) => dot);
-  await writeStep(ports, name, next.content, { id, past: next.past, isCopy: next.content === keeper });
+  const write = { id, past: next.past, isCopy: next.content === keeper };
+  await replaceVersions(ports, { name, siblings }, next.content, write, (one) =>
+    one === keeper ? SAME : proofs.get(one),
+  );
   return 'changed';
+}
+
+/** Returns the proofs with which the late edits may be removed, once none of them needs a write. */
+async function carryAll(ports: MovePorts, late: Cases['late'], history: HistoryOutcome) {
+  const [proofs, states] = [new Map<ReadSibling, Proof>(), new Set<string>()];
+  for (const [edit, move] of late) {
+    const result = isLive(edit) ? await carryLateEdit(ports, move, edit, history) : 'there';
+    if (typeof result === 'string') states.add(result);
+    else proofs.set(edit, result);
+  }
+  // If the record has moved back, its edits are carried to this same key, so the siblings may be out of date.
+  return states.has('waiting') ? 'waiting' : states.has('changed') ? 'changed' : proofs;
 }
 
 /**
@@ -161,4 +176,22 @@ function basesOf({ base, rounds = [] }: ReadOutcome): readonly ReadSibling[] {
 
 function idsOf(ids: readonly string[]): string {
   return ids.toSorted().join();
+}
+
+/** Gives one origin to equal creations over one deletion. Theirs can differ if a release up to 0.8 wrote either. */
+async function joinEqualCreations(ports: MovePorts, { name, lineage, history }: KeyHistory): Promise<boolean> {
+  const values = history.siblings.filter(isLive);
+  const creations = [...values, ...history.versions].filter((one) => isCreation(name, one));
+  const [first, ...others] = await Promise.all(values.map((one) => counted(ports, name, one)));
+  const other = first && others.find((one) => !isSameRecord(one, first));
+  if (first === undefined || other === undefined) return false;
+  const [a, b] = [first, other].map((one) => creations.find(({ past }) => lineage.isSameNote(past, one.version.past)));
+  if (!a || !b || !isLive(a) || !isLive(b) || a.contentType !== b.contentType) return false;
+  if (hashOfCanonical(a) !== hashOfCanonical(b) || writesSeenBy(a) === '' || writesSeenBy(a) !== writesSeenBy(b))
+    return false;
+  const { version } = first;
+  const marks = [...first.origins, ...other.origins].map((one) => originMark(one, staysOf(lineage, version.past)[0]));
+  const past = unionOf([covering([version]), ...marks]);
+  const step = { id: ['equal', version.dot], past, isCopy: true };
+  return replaceVersions(ports, { name, siblings: history.siblings }, version, step, SAME).then(() => true);
 }

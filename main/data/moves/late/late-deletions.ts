@@ -18,6 +18,7 @@ import { loadLineage } from '../record/lineage.ts';
 import { departuresIn, logOf } from '../record/marks.ts';
 import { isFollowedIn, type MovePorts } from '../ports.ts';
 import { expireUnedited } from '../deleted/unedited-expiry.ts';
+import { isUnproven } from '../proofs/proof.ts';
 
 export interface LateDeletionsInit {
   readonly engine: Engine;
@@ -41,7 +42,7 @@ export async function followLateDeletions(
     failure: FAILURE,
     isDetached: true,
     async run(name) {
-      const isDone = isReader(engine) || (await reconcile(moves, name));
+      const isDone = isReader(engine) || (await reconcile(moves, name).catch(isUnproven));
       if (isDone) await rows.remove(logOf(name));
       return isDone ? 'done' : 'retry';
     },

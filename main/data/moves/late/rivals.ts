@@ -11,7 +11,8 @@ import { arrivalMark, departureMark } from '../record/marks.ts';
 import { finishIfArrived } from '../moving/move-key.ts';
 import { ABANDONED_MS, addMove, logIn, type Move, NO_JOB, writeLog } from '../record/move-log.ts';
 import { isFollowedIn, type MovePorts } from '../ports.ts';
-import { DEPARTED, writeStep } from '../moving/writes.ts';
+import { DEPARTED } from '../moving/writes.ts';
+import { replaceVersions } from '../proofs/replace.ts';
 
 /** Returns false if more writes must arrive first. The conflict then remains, because only it triggers a retry. */
 export async function resolveLog(ports: MovePorts, log: string, read: ReadOutcome): Promise<boolean> {
@@ -73,6 +74,7 @@ async function join(ports: MovePorts, a: Move, b: Move): Promise<boolean> {
   };
   await addMove(ports, move);
   // This deletion replaces no version. It turns the versions at the key into late edits, which are then carried.
-  await writeStep(ports, move.from, DEPARTED, { id: [move.id], past: union(move.context, departureMark(move)) });
+  const step = { id: [move.id], past: union(move.context, departureMark(move)) };
+  await replaceVersions(ports, { name: move.from, siblings: loser.read.siblings }, DEPARTED, step);
   return true;
 }

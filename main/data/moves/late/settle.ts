@@ -5,26 +5,38 @@ import type { KeyName } from '../../../contract/index.ts';
 import { aligned, alignedRead, counted, isSameRecord, marksFor, needsAligning } from '../record/counted.ts';
 import { isOneNote, needsFollowing, type Followed } from './follow.ts';
 import { loadLineage } from '../record/lineage.ts';
-import { covering, isLive } from '../../../base/formats/versions.ts';
+import { covering, hashOfParts, isLive } from '../../../base/formats/versions.ts';
 import { arrivalsIn, hasCarried, isBirth } from '../record/marks.ts';
 import { mergedOf, tracedRounds } from './merge-base.ts';
 import { followAndSeparate } from '../moving/move-key.ts';
 import type { MovePorts } from '../ports.ts';
 import { resolveLog } from './rivals.ts';
-import { isSame, writeStep } from '../moving/writes.ts';
+import { isSame } from '../moving/writes.ts';
+import { keyId } from '../../../shared/same-key.ts';
+import { SAME, whyUnproven } from '../proofs/proof.ts';
+import { replaceVersions } from '../proofs/replace.ts';
 
 /** The most siblings for which bases are *traced*: searched for in the histories of all keys, once per pair. */
 const TRACED_MAX = 5;
 
 /** Returns `undefined` at once if neither a move nor a movement of a count is involved. */
 export function settleMoves(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise<Followed> | undefined {
-  if (name.bucket === MOVES_BUCKET)
-    return resolveLog(ports, name.key, read).then((isDone) => ({ state: isDone ? 'several-notes' : 'waiting', read }));
-  if (!needsFollowing(read) && !needsAligning(read) && !areEqualCopies(read) && !needsTracing(read)) return undefined;
-  return settle(ports, name, read);
+  const isInvolved = needsFollowing(read) || needsAligning(read) || areEqualCopies(read) || needsTracing(read);
+  if (name.bucket !== MOVES_BUCKET && !isInvolved) return undefined;
+  // After a failed proof, the conflict waits for a person or for another sibling.
+  const { failedProofs } = ports.keys.engine;
+  const conflict = hashOfParts(keyId(name), ...read.siblings.map(({ dot }) => dot).toSorted());
+  if (failedProofs?.has(conflict) === true) return Promise.resolve({ state: 'several-notes', read });
+  return settle(ports, name, read).catch((error: unknown) => {
+    if (whyUnproven(error) === 'pending') return { state: 'waiting', read };
+    failedProofs?.add(conflict);
+    return { state: 'several-notes', read };
+  });
 }
 
 async function settle(ports: MovePorts, name: KeyName, first: ReadOutcome): Promise<Followed> {
+  if (name.bucket === MOVES_BUCKET)
+    return { state: (await resolveLog(ports, name.key, first)) ? 'several-notes' : 'waiting', read: first };
   const followed = await followAndSeparate(ports, name, first);
   const added = needsAddingUp(followed) ? await addUp(ports, name, followed) : followed;
   // The base at this key may predate the record's arrival, and is then not an ancestor of its siblings.
@@ -83,6 +95,12 @@ async function addUp(ports: MovePorts, name: KeyName, followed: Followed): Promi
   const marks = await marksFor(ports, name, covered, first);
   if (sum === undefined) return { state: followed.state, read, marks };
   const id = read.siblings.map(({ dot }) => dot).toSorted();
-  await writeStep(ports, name, sum.version, { id, past: union(covered, marks) });
+  await replaceVersions(
+    ports,
+    { name, siblings: followed.read.siblings },
+    sum.version,
+    { id, past: union(covered, marks) },
+    SAME,
+  );
   return { state: 'one-note', read: { ...read, siblings: [sum.version] } };
 }

@@ -1,5 +1,5 @@
 /** Reads across moves: a record's new key, its versions at earlier keys, and the title from a rival move. */
-import { covers, unionOf } from '../../../../p2p/index.ts';
+import { covers } from '../../../../p2p/index.ts';
 import type { CausalContext, EarlierVersion, HistoryOutcome, KeyState, ReadSibling } from '../../../../p2p/index.ts';
 import { hasSameValue } from '../../../base/formats/values.ts';
 import type { KeyName } from '../../../contract/index.ts';
@@ -7,12 +7,12 @@ import { groupBy } from '../../../shared/group-by.ts';
 import { homeAfter, HOPS_MAX, loadLineage, moveContextParts, readKeyHistory } from '../record/lineage.ts';
 import type { KeyHistory, Lineage } from '../record/lineage.ts';
 import { covering, dotOf, isLive } from '../../../base/formats/versions.ts';
-import { answerMark, arrivalsIn, deletionsOf, departuresIn, isBirth, logOf, openQuestionsIn } from '../record/marks.ts';
+import { arrivalsIn, deletionsOf, departuresIn, isBirth, logOf, openQuestionsIn } from '../record/marks.ts';
 import type { Arrival, MoveRef } from '../record/marks.ts';
 import { type Move, readMoves } from '../record/move-log.ts';
 import { isFollowedIn, type MovePorts } from '../ports.ts';
 import { originsOf, sharesStay, stayOf, staysOf } from '../record/origin.ts';
-import { isDeparture, writeStep } from '../moving/writes.ts';
+import { isDeparture } from '../moving/writes.ts';
 
 /**
  * The key of the note that last left `name`. `undefined` if no note left, if another note has been there since, or if
@@ -248,19 +248,6 @@ export async function findRivalMoveTarget(
     if (home === undefined || isHere(home.arrival)) return join.from;
   }
   return undefined;
-}
-
-/** Answers the question of `findRivalMoveTarget` in favour of the current key. */
-export async function keepTitle(ports: MovePorts, name: KeyName): Promise<void> {
-  const { siblings } = await ports.keys.read(name);
-  const answers = openQuestionsIn(covering(siblings)).map(answerMark);
-  const note = siblings.find(isLive);
-  if (answers.length === 0 || note === undefined) return;
-  await writeStep(ports, name, note, {
-    id: ['title', note.dot],
-    past: unionOf([covering([note]), ...answers]),
-    isCopy: true,
-  });
 }
 
 export async function findMove(ports: MovePorts, { log, id }: MoveRef): Promise<Move | undefined> {

@@ -11,11 +11,11 @@ import { t } from '../../../shared/messages/errors.ts';
 import { sharedBaseOf, storeSides } from '../disputes/dispute.ts';
 import { hasAmendments } from '../disputes/field-marks.ts';
 import { Acts, writesOf } from '../record/acts.ts';
-import { aligned, counted, type Counted, isSameRecord, countedRecordMarks } from '../record/counted.ts';
+import { aligned, counted, type Counted, isSameRecord, countedRecordMarks, requireOrigin } from '../record/counted.ts';
 import { depthAfter } from '../record/fate.ts';
 import { type Followed, followMoves, needsFollowing } from '../late/follow.ts';
-import { type Lineage, loadLineage } from '../record/lineage.ts';
-import { contextOf, covering, dotOf, hashOfParts, isLive } from '../../../base/formats/versions.ts';
+import { followOnward, type Lineage, loadLineage } from '../record/lineage.ts';
+import { contextOf, covering, dotOf, hashOfParts, isIn, isLive } from '../../../base/formats/versions.ts';
 import {
   type Arrival,
   arrivalMark,
@@ -37,18 +37,12 @@ import {
 import { latestIn } from '../late/merge-base.ts';
 import { addMove, lastChangeOf, type Move, NO_JOB, readMoves } from '../record/move-log.ts';
 import { isFollowedIn, type MovePorts, stillArriving } from '../ports.ts';
-import {
-  companionId,
-  companionsOf,
-  isLogArriving,
-  isOwnRecord,
-  lineageSeenBy,
-  originsOf,
-  stayOf,
-} from '../record/origin.ts';
+import { companionId, companionsOf, isOwnRecord, lineageSeenBy, originsOf, stayOf } from '../record/origin.ts';
 import { markedSourcesOf } from '../record/rewrites.ts';
 import { unusedKey } from './unused-key.ts';
-import { DEPARTED, isDeletion, isDeparture, type Step, writeStep } from './writes.ts';
+import { DEPARTED, isDeletion, isDeparture, type Step } from './writes.ts';
+import { type Proof, whyUnproven } from '../proofs/proof.ts';
+import { type KeyRead, replaceVersions } from '../proofs/replace.ts';
 
 export interface MoveOptions {
   /** The id of the enclosing folder move. A concurrent deletion beats such a move, and it asks no title question. */
@@ -72,7 +66,7 @@ async function moveSiblings(
   from: KeyName,
   to: KeyName,
   [source, target]: readonly [Source, ReadOutcome],
-  { folder, marks = EMPTY_CONTEXT, inherit }: MoveOptions,
+  { folder, marks = EMPTY_CONTEXT, inherit, above }: MoveOptions & { readonly above?: Arrival },
 ): Promise<void> {
   const begun = await unfinished(ports, from, source, target);
   if (begun !== undefined) return finish(ports, begun, source, target);
@@ -89,7 +83,7 @@ async function moveSiblings(
     // Own moves get distinct ids: their depth differs, and a deletion may have seen only one of two equal moves.
     ...(outranks ? ['move', ports.self] : []),
   );
-  const depth = depthAfter(arrivalsIn(context), outranks ? 'move' : 'forward');
+  const depth = depthAfter([...arrivalsIn(context), ...(above ? [above] : [])], outranks ? 'move' : 'forward');
   const shared = { from, to, at: ports.clock.wallMs(), ...(ports.self && { by: ports.self }) };
   const moves = new Map<Move, Source>();
   for (const record of await splitByRecord(ports, from, to, source)) {
@@ -103,8 +97,9 @@ async function moveSiblings(
   const repeated = [...moves.keys()].find(({ arrival }) => hasMark(contextOf(target), arrivalMark(arrival)));
   if (repeated !== undefined) return finish(ports, repeated, source, target);
   const all = inherit && (folder !== undefined || outranks) ? union(marks, inherit(context)) : marks;
-  for (const [move, record] of moves) await arrive(ports, move, [record, target], all);
-  await depart(ports, from, [...moves.keys()], source.context);
+  const copied = new Map<Move, CausalContext>();
+  for (const [move, record] of moves) copied.set(move, await arrive(ports, move, [record, target], all));
+  await depart(ports, { name: from, siblings: source.siblings }, copied, source.context);
   if (ports.bucketSettings(from.bucket).resolution === 'lww')
     for (const move of moves.keys()) await copyOverwritten(ports, move, source);
 }
@@ -171,12 +166,6 @@ async function requireMovable(
     throw stillArriving();
 }
 
-/** At a reused key, a record's origin depends on the move log. A copy without the origin would be another record. */
-async function requireOrigin(ports: MovePorts, name: KeyName, { origins, version }: Counted): Promise<void> {
-  const isUnknown = origins.length === 0 && isFollowedIn(ports, name.bucket);
-  if (isUnknown && (await isLogArriving(ports, name, version))) throw stillArriving();
-}
-
 /** Whether `name` has the deletion of a rival copy of these values. A forward over it would hide it from their join. */
 async function awaitsJoin(
   ports: MovePorts,
@@ -199,11 +188,39 @@ async function awaitsJoin(
 /** Like `followMoves`. If a record was moved or undeleted onto another one, one of them then gets a numbered key. */
 export async function followAndSeparate(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise<Followed> {
   let followed = await followMoves(ports, name, read);
+  if (followed.state === 'waiting' && (await breakCycle(ports, name, followed.read)))
+    followed = await followMoves(ports, name, await ports.keys.read(name));
   for (let left = read.siblings.length; left > 0 && followed.state === 'several-notes'; left -= 1) {
     if (!(await separateOne(ports, name, followed.read))) break;
     followed = await followMoves(ports, name, await ports.keys.read(name));
   }
   return followed;
+}
+
+/**
+ * Members that know different moves can join two copies in opposite directions, so that each key points to the other.
+ * The copy with the highest rank is then moved onto its own key. That move outranks the join, and the rest follows it.
+ * @returns False if the key's versions are in no such cycle.
+ */
+async function breakCycle(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise<boolean> {
+  const lineage = await loadLineage(ports, name, read);
+  const [first] = read.siblings.filter(isLive).flatMap((one) => lineage.departureOf(one) ?? []);
+  const cycle = first && (await followOnward(ports, first));
+  if (cycle === undefined || 'name' in cycle) return false;
+  for (const { move, read: there, lineage: theirs } of cycle.toSorted((a, b) => byRank(a.arrival, b.arrival))) {
+    const siblings = there.siblings.filter((one) => isLive(one) && theirs.hasTaken(move, one.past));
+    if (siblings.length === 0) continue;
+    const source = { siblings, withHidden: covering(siblings), context: '', base: undefined };
+    const options = { folder: NO_JOB, marks: folderMarksIn(covering(siblings)), above: move.arrival };
+    await moveSiblings(ports, move.from, move.from, [source, unseen(there)], options);
+    return true;
+  }
+  return false;
+}
+
+/** A target of which the copies have seen nothing, so that they replace nothing there. */
+function unseen(target: ReadOutcome): ReadOutcome {
+  return { ...target, siblings: [], context: '', withHidden: EMPTY_CONTEXT };
 }
 
 /**
@@ -259,10 +276,8 @@ export async function rejoinRecord(ports: MovePorts, { from, to, arrival }: Move
   const isWhole = source.siblings.every((one) => isLive(one) && lineage.hasArrival(one.past, arrival));
   const target = await ports.keys.read(from);
   if (!isWhole || source.siblings.length === 0 || !target.siblings.some(isLive)) return false;
-  // The copies have seen nothing of the old key, so they replace nothing there.
-  const unseen = { ...target, siblings: [], context: '', withHidden: EMPTY_CONTEXT };
   const marks = folderMarksIn(covering(source.siblings));
-  await moveSiblings(ports, to, from, [source, unseen], { folder: NO_JOB, marks });
+  await moveSiblings(ports, to, from, [source, unseen(target)], { folder: NO_JOB, marks });
   return true;
 }
 
@@ -363,7 +378,12 @@ async function copyOverwritten(ports: MovePorts, move: Move, { siblings: moved }
   if (last === undefined || covers(move.context, dotOf(last.dot)) || last.writtenAt < movedAt) return;
   const { siblings } = await ports.keys.read(move.to);
   const past = union(covering(siblings.filter(({ origin }) => origin === 'moved')), arrivalMark(move.arrival));
-  await writeStep(ports, move.to, last, { id: [move.id, last.dot], past, isCopy: true });
+  const acts = await Acts.read(ports, [{ name: move.to, context: past }]);
+  // The overwritten write had replaced the moved version, whatever its context. An edit of the copy is later, and stays.
+  const by = [{ name: move.from, context: move.context }];
+  const proof = acts && ({ kind: 'deleted', by, evidence: acts.evidence } as const);
+  const step = { id: [move.id, last.dot], past, isCopy: true };
+  await replaceVersions(ports, { name: move.to, siblings }, last, step, proof).catch(whyUnproven);
 }
 
 /** Finishes a move that has reached its new key, on behalf of a member that may have given up. */
@@ -436,24 +456,29 @@ async function unfinished(
 async function finish(ports: MovePorts, begun: Move, source: Source, target: ReadOutcome): Promise<void> {
   const companions = companionsOf(begun, await readMoves(ports, logOf(begun.from)));
   const there = contextOf(target);
-  const arrived = new Set([begun, ...companions.filter(({ arrival }) => hasMark(there, arrivalMark(arrival)))]);
+  const found = [begun, ...companions.filter(({ arrival }) => hasMark(there, arrivalMark(arrival)))];
+  const arrived = new Map(found.map((move) => [move, there]));
   for (const move of [begun, ...companions].filter((one) => one.versions.length > 1 || !arrived.has(one))) {
     const { versions } = await ports.keys.history(move.from);
     const moved = [...source.siblings, ...versions].filter(({ dot }) => move.versions.includes(dot));
+    const marks = [there];
     for (const version of moved.filter((one) => !hasMark(there, carriedMark(move, one))))
-      await copy(ports, move, version, { past: EMPTY_CONTEXT });
-    if (moved.length > 0) arrived.add(move);
+      marks.push((await copy(ports, move, version, { target, past: EMPTY_CONTEXT })).marks);
+    if (moved.length > 0) arrived.set(move, unionOf(marks));
   }
-  await depart(ports, begun.from, [...arrived], '');
+  await depart(ports, { name: begun.from, siblings: source.siblings }, arrived, '');
 }
 
-/** Writes the copies. Siblings are written over a copy of their common ancestor, so that they keep their merge base. */
+/**
+ * Writes the copies. Siblings are written over a copy of their common ancestor, so that they keep their merge base.
+ * @returns The marks of the copies.
+ */
 async function arrive(
   ports: MovePorts,
   move: Move,
   [{ siblings, base, isBaseOld }, target]: readonly [Source, ReadOutcome],
   marks: CausalContext,
-): Promise<void> {
+): Promise<CausalContext> {
   const versions = siblings.filter(isLive);
   const hasBase = versions.length > 1 && base?.value !== undefined && isBaseOld !== true;
   const there = contextOf(target);
@@ -461,26 +486,42 @@ async function arrive(
   const ended = unionOf(deleted.filter(({ id }) => id !== move.id).map((one) => endedMark(there, one)));
   // Reads add a sibling deletion's movements to the value. The deletion does not move, so the copy must include them.
   const beside = isFollowedIn(ports, move.from.bucket) ? siblings : [];
-  const over = { context: target.context, past: union(ended, marks), beside };
-  const parent = hasBase ? { ...over, context: await copy(ports, move, base, over) } : over;
-  for (const version of versions) await copy(ports, move, version, parent);
+  const over = { target, context: target.context, past: union(ended, marks), beside };
+  const parent = hasBase ? { ...over, context: (await copy(ports, move, base, over)).token } : over;
+  const written: CausalContext[] = [];
+  for (const version of versions) written.push((await copy(ports, move, version, parent)).marks);
+  return unionOf(written);
+}
+
+interface CopyOptions extends Pick<Step, 'context' | 'past'> {
+  readonly target: ReadOutcome;
+  readonly beside?: readonly ReadSibling[];
 }
 
 async function copy(
   ports: MovePorts,
   move: Move,
   version: ReadSibling,
-  { context = '', past: over, beside = [] }: Pick<Step, 'context' | 'past'> & { beside?: readonly ReadSibling[] },
-): Promise<string> {
+  { target, context = '', past: over, beside = [] }: CopyOptions,
+): Promise<{ readonly token: string; readonly marks: CausalContext }> {
   const others = await Promise.all(beside.filter((one) => !isLive(one)).map((one) => counted(ports, move.from, one)));
   const record = aligned(await counted(ports, move.from, version, beside), others);
   await requireOrigin(ports, move.from, record);
   const arrival = unionOf([over, arrivalMark(move.arrival), countedRecordMarks(stayOf(move), record)]);
   const past = move.versions.length > 1 ? union(arrival, carriedMark(move, version)) : arrival;
-  return writeStep(ports, move.to, record.version, { id: [move.id, version.dot], context, past, kind: 'move' });
+  const step = { id: [move.id, version.dot], context, past, kind: 'move' } as const;
+  const token = await replaceVersions(ports, { name: move.to, siblings: target.siblings }, record.version, step);
+  return { token, marks: past };
 }
 
-async function depart(ports: MovePorts, from: KeyName, moves: readonly Move[], context: string): Promise<void> {
+/** @param copied The marks that each move's copies have at the new key. */
+async function depart(ports: MovePorts, from: KeyRead, copied: ReadonlyMap<Move, CausalContext>, context: string) {
+  const moves = [...copied.keys()];
   const past = unionOf(moves.flatMap((move) => [move.context, departureMark(move)]));
-  await writeStep(ports, from, DEPARTED, { id: moves.map(({ id }) => id).toSorted(), context, past });
+  const proofOf = (version: ReadSibling): Proof | undefined => {
+    const move =
+      moves.find((one) => one.versions.includes(version.dot)) ?? moves.find((one) => isIn(one.context, version));
+    return move && { kind: 'copied', move, marks: copied.get(move) ?? EMPTY_CONTEXT };
+  };
+  await replaceVersions(ports, from, DEPARTED, { id: moves.map(({ id }) => id).toSorted(), context, past }, proofOf);
 }

@@ -1,11 +1,8 @@
-/** Performs the writes of moves. Write ids are deterministic, so a step that several members repeat is stored once. */
-import { contextOfToken, union, withLastChange, type CausalContext, type ReadSibling } from '../../../../p2p/index.ts';
+/** Describes the writes of moves. Write ids are deterministic, so a step that several members repeat is stored once. */
+import type { CausalContext, ReadSibling } from '../../../../p2p/index.ts';
 import { createWriteId, hasWriteId, writeKind } from '../../../../p2p/write-id.ts';
-import type { KeyName } from '../../../contract/index.ts';
 import { MOVED_TYPE } from '../../../base/formats/values.ts';
 import { hashOfParts, isLive } from '../../../base/formats/versions.ts';
-import { closingMarks } from '../record/marks.ts';
-import type { MovePorts } from '../ports.ts';
 
 export type Content = Pick<ReadSibling, 'value' | 'contentType' | 'origin'>;
 
@@ -24,22 +21,6 @@ export interface Step {
   readonly isCopy?: boolean;
 }
 
-/** Returns the token of the write. */
-export function writeStep(
-  { keys }: MovePorts,
-  { bucket, key }: KeyName,
-  content: Content | ReadSibling,
-  { id, kind, past, context = '', isCopy = kind === 'move' || kind === 'relink' }: Step,
-): Promise<string> {
-  const { value, contentType } = content;
-  const own = stepWriteId(content, id, kind);
-  const writeId = isCopy && isLive(content) && 'writeId' in content ? withLastChange(own, content) : own;
-  // Close open deletions here, or `births.ts` would treat this write as the creation of a new record.
-  const seen = context === '' ? past : union(past, contextOfToken(bucket, key, context));
-  const marked = value === undefined ? past : union(past, closingMarks(seen));
-  return keys.write({ bucket, key, value, contentType, writeId, context, past: marked });
-}
-
 /** The write id of a step, without the last change that a copy adds. */
 export function stepWriteId({ value, contentType, origin }: Content, id: Step['id'], kind?: Step['kind']): string {
   const usual = kind ?? (contentType === MOVED_TYPE ? 'move' : 'follow');
@@ -51,6 +32,11 @@ export function stepWriteId({ value, contentType, origin }: Content, id: Step['i
 export function isWrittenBy(version: ReadSibling, kind: 'move' | 'relink', id: Step['id']): boolean {
   if (version.origin !== 'apart' && writeKind(version) !== kind) return false;
   return hasWriteId(version, stepWriteId(version, id, kind));
+}
+
+/** The version as a sibling that only a person may merge. */
+export function forPerson(version: ReadSibling): ReadSibling {
+  return { ...version, origin: 'apart' };
 }
 
 export function isDeletion(content: Content): boolean {

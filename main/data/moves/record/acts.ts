@@ -19,11 +19,16 @@ import { markedSourcesOf } from './rewrites.ts';
 import type { MovePorts } from '../ports.ts';
 import type { Relink } from '../late/rewritten-base.ts';
 import { isSame } from '../moving/writes.ts';
+import type { Writes } from '../proofs/version-graph.ts';
 
-/** A set of writes at one key: those that `context` covers. */
-export interface Writes {
-  readonly name: KeyName;
-  readonly context: CausalContext;
+export type { Writes };
+
+/** The histories and log entries of a record as they were read, from which a proof is checked. */
+export interface Evidence {
+  readonly keys: readonly Pick<Site, 'name' | 'lineage' | 'values'>[];
+  readonly moves: readonly Move[];
+  /** An owner has not replied, or an entry of the log is missing. */
+  readonly isPartial: boolean;
 }
 
 export interface Deletion extends Writes {
@@ -47,6 +52,7 @@ interface Site {
   readonly own: Set<ReadSibling>;
   /** The dot of the key's only sibling. */
   readonly sole: string | undefined;
+  readonly isPartial: boolean;
 }
 
 export function writesOf(name: KeyName, version: ReadSibling): Writes {
@@ -101,6 +107,13 @@ export class Acts {
     for (const site of acts.#sites.values())
       for (const version of site.own) acts.#add('edit', { name: site.name, context: acts.#editsIn(site, version) });
     return acts;
+  }
+
+  get evidence(): Evidence {
+    const keys = [...this.#sites.values()];
+    const away = keys.flatMap(({ lineage }) => lineage.moves.filter(({ id }) => !this.#moves.has(id)));
+    const isPartial = this.#unlogged.size > 0 || keys.some((site) => site.isPartial);
+    return { keys, moves: [...this.#moves.values(), ...away], isPartial };
   }
 
   /** The record's fate, considering only these deletions and the acts that `sides` descend from. */
@@ -307,7 +320,7 @@ export class Acts {
     const { history, lineage } = await readKeyHistory(ports, name);
     const values = [...history.siblings, ...history.versions].filter(isLive);
     const sole = history.siblings.length === 1 && !history.overruled ? history.siblings[0]?.dot : undefined;
-    const site: Site = { name, lineage, values, own: new Set(), sole };
+    const site: Site = { name, lineage, values, own: new Set(), sole, isPartial: history.silent.length > 0 };
     this.#sites.set(keyId(name), site);
     return site;
   }

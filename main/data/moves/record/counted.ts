@@ -17,16 +17,15 @@ import {
   withMovements,
 } from '../../../base/formats/movements.ts';
 import { fieldsOfText } from '../../../shared/fields/resolved-record.ts';
-import { encodeValue, hashOfCanonical, mergeVersionOf } from '../../../base/formats/values.ts';
+import { encodeValue, mergeVersionOf } from '../../../base/formats/values.ts';
 import { areRivalStocktakings } from '../../../shared/merge/stocktakings.ts';
 import { groupEqual, mergeKindOf } from '../../../shared/merge/versions.ts';
-import { covering, dotOf, isLive, latestVersions, writesSeenBy } from '../../../base/formats/versions.ts';
-import { isCreation } from '../identity.ts';
-import { homeAfter, type KeyHistory, loadLineage, moveContextParts } from './lineage.ts';
+import { covering, dotOf, isLive, latestVersions } from '../../../base/formats/versions.ts';
+import { homeAfter, type Lineage, loadLineage, moveContextParts } from './lineage.ts';
 import { deletionsOf, expiryMarksIn, hasDeletion, originMark } from './marks.ts';
-import { isFollowedIn, type MovePorts } from '../ports.ts';
-import { knownLineage, lineageSeenBy, originsOf, staysOf } from './origin.ts';
-import { type Content, writeStep } from '../moving/writes.ts';
+import { isFollowedIn, type MovePorts, stillArriving } from '../ports.ts';
+import { isCreation, isLogArriving, knownLineage, lineageSeenBy, originsOf, staysOf } from './origin.ts';
+import type { Content } from '../moving/writes.ts';
 
 export interface Counted<V extends Content = ReadSibling> {
   readonly version: V;
@@ -47,15 +46,31 @@ export async function counted(
   version: ReadSibling,
   beside: readonly ReadSibling[] = [],
 ): Promise<Counted & { readonly name: KeyName }> {
-  const { past } = version;
   // A record without movements does not have to wait for an entry of the log.
-  const lineage = await (hasMovements(past) ? lineageSeenBy : knownLineage)(ports, name, past);
+  const lineage = await (hasMovements(version.past) ? lineageSeenBy : knownLineage)(ports, name, version.past);
+  return countedIn(lineage, name, version, beside);
+}
+
+/** Like `counted`, for a caller that has read the key's log. */
+export function countedIn(
+  lineage: Lineage,
+  name: KeyName,
+  version: ReadSibling,
+  beside: readonly ReadSibling[] = [],
+): Counted & { readonly name: KeyName } {
+  const { past } = version;
   const kept = expiryMarksIn(past);
   if (!lineage.isComplete) return { name, version, kept, movements: EMPTY_CONTEXT, origins: [] };
   const stays = staysOf(lineage, past);
   const own = { version, kept, movements: movementsIn(past, stays), origins: originsOf(name, past, stays) };
   const deleted = beside.map((other) => ({ ...own, movements: deletedMovements(other.past, stays) }));
   return { ...aligned(own, deleted), name };
+}
+
+/** At a reused key, a record's origin depends on the move log. A copy without the origin would be another record. */
+export async function requireOrigin(ports: MovePorts, name: KeyName, { origins, version }: Counted): Promise<void> {
+  const isUnknown = origins.length === 0 && isFollowedIn(ports, name.bucket);
+  if (isUnknown && (await isLogArriving(ports, name, version))) throw stillArriving();
 }
 
 /** The movements of those `stays` that have a deletion mark in the context. */
@@ -237,21 +252,4 @@ export async function alignedApart(
   );
   const others = await Promise.all(related.map((one) => counted(ports, name, one, related)));
   return aligned(await counted(ports, name, version, related), others).version;
-}
-
-/** Gives one origin to equal creations over one deletion. Theirs can differ if a release up to 0.8 wrote either. */
-export async function joinEqualCreations(ports: MovePorts, { name, lineage, history }: KeyHistory): Promise<boolean> {
-  const values = history.siblings.filter(isLive);
-  const creations = [...values, ...history.versions].filter((one) => isCreation(name, one));
-  const [first, ...others] = await Promise.all(values.map((one) => counted(ports, name, one)));
-  const other = first && others.find((one) => !isSameRecord(one, first));
-  if (first === undefined || other === undefined) return false;
-  const [a, b] = [first, other].map((one) => creations.find(({ past }) => lineage.isSameNote(past, one.version.past)));
-  if (!a || !b || !isLive(a) || !isLive(b) || a.contentType !== b.contentType) return false;
-  if (hashOfCanonical(a) !== hashOfCanonical(b) || writesSeenBy(a) === '' || writesSeenBy(a) !== writesSeenBy(b))
-    return false;
-  const { version } = first;
-  const marks = [...first.origins, ...other.origins].map((one) => originMark(one, staysOf(lineage, version.past)[0]));
-  const past = unionOf([covering([version]), ...marks]);
-  return writeStep(ports, name, version, { id: ['equal', version.dot], past, isCopy: true }).then(() => true);
 }

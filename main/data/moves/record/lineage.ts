@@ -188,15 +188,26 @@ export interface Home {
   readonly isDeleted: boolean;
 }
 
+/** Joins that lead back to an earlier stay, each with the read of the key that it leaves. */
+export type Cycle = readonly (Pick<Home, 'arrival' | 'read' | 'lineage'> & { readonly move: Move })[];
+
 /** Follows a move and all later moves of its record. Returns `undefined` if one of their writes has not arrived yet. */
 export async function homeAfter(ports: MovePorts, first: Move): Promise<Home | undefined> {
+  const end = await followOnward(ports, first);
+  return end && 'name' in end ? end : undefined;
+}
+
+/** Like `homeAfter`, but also finds a record that has no home, because its copies were joined in both directions. */
+export async function followOnward(ports: MovePorts, first: Move): Promise<Home | Cycle | undefined> {
+  const stays: Cycle[number][] = [];
   const contexts: CausalContext[] = [];
-  const onward: Move[] = [];
   let move = first;
   let isDirect = true;
   let isWithFolder = true;
   for (let hop = 0; hop < HOPS_MAX; hop += 1) {
     const { to: name, arrival } = move;
+    const start = stays.findIndex((stay) => stay.arrival.id === arrival.id);
+    if (start >= 0) return stays.slice(start);
     const read = await ports.keys.read(name);
     const context = contextOf(read);
     const lineage = await loadLineage(ports, name, read);
@@ -214,12 +225,12 @@ export async function homeAfter(ports: MovePorts, first: Move): Promise<Home | u
         read,
         lineage,
         passed: unionOf(contexts),
-        onward,
+        onward: stays.map((stay) => stay.move),
         isDirect,
         isWithFolder,
         isDeleted: move.isDeleted === true && read.siblings.filter(isDeletion).every(isByMember),
       };
-    onward.push(next);
+    stays.push({ arrival, read, lineage, move: next });
     move = next;
   }
   return undefined;

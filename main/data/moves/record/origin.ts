@@ -3,10 +3,11 @@
  * to `B` and back makes three. The *origin* is a hash of the first key and stay. A mark repeats it in each later stay.
  */
 import { EMPTY_CONTEXT, union, unionOf, type CausalContext, type ReadSibling } from '../../../../p2p/index.ts';
+import { hashOfValue, hashOfCanonical } from '../../../base/formats/values.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import { Lineage } from './lineage.ts';
 import { movementMarksOf, movementsIn } from '../../../base/formats/movements.ts';
-import { hashOfParts, isLive } from '../../../base/formats/versions.ts';
+import { hashOfParts, isLive, writesSeenBy } from '../../../base/formats/versions.ts';
 import {
   arrivalMark,
   arrivalsIn,
@@ -254,4 +255,12 @@ export function isOtherDeletion(
       !sharesStay(lineage, past, deletion.past) &&
       !originsAt(past).some((origin) => deleted.includes(origin)),
   );
+}
+
+/** Whether the version created a record: at a new key, or over a deletion. */
+export function isCreation(name: KeyName, { past, ...content }: ReadSibling): boolean {
+  const seen = writesSeenBy({ past });
+  const hasBirth = (seed: string): boolean => hasMark(past, birthMarks(name, seed + seen));
+  // Births ignore the value up to 0.7, and hash its bytes in 0.8.
+  return seen === '' || hasBirth('') || hasBirth(hashOfValue(content)) || hasBirth(hashOfCanonical(content));
 }

@@ -1,11 +1,13 @@
 /** The content that an undelete restores. A record has several last versions if it was deleted twice, or in a conflict. */
-import type { ReadSibling } from '../../../p2p/index.ts';
-import type { KeyName } from '../../contract/index.ts';
-import { readMergeRules } from '../columns/schemas.ts';
-import { mergedOf, sharedBase, tracedRounds } from '../moves/late/merge-base.ts';
-import { isSame } from '../moves/moving/writes.ts';
-import type { MovePorts } from '../moves/ports.ts';
-import { aligned, counted } from '../moves/record/counted.ts';
+import type { ReadSibling } from '../../../../p2p/index.ts';
+import type { KeyName } from '../../../contract/index.ts';
+import { readMergeRules } from '../../columns/schemas.ts';
+import { mergedOf, provenBase, tracedRounds } from '../late/merge-base.ts';
+import { isSame } from '../moving/writes.ts';
+import type { MovePorts } from '../ports.ts';
+import { aligned, counted } from '../record/counted.ts';
+import { Acts } from '../record/acts.ts';
+import { whyUnproven } from '../proofs/proof.ts';
 
 export interface DeletedContent {
   readonly contents: readonly ReadSibling[];
@@ -24,7 +26,8 @@ export async function mergeLastVersions(
   const values = records.map((one) => ({ ...aligned(one, records), name }));
   const left = new Map(values.map(({ version }) => [version.dot, version]));
   const rules = await readMergeRules(ports.keys.engine, name.bucket);
-  for (const { of, base } of (values.length > 1 && (await tracedRounds(ports, values))) || []) {
+  const rounds = values.length > 1 ? await tracedRounds(ports, values).catch(unlessUnproven) : undefined;
+  for (const { of, base } of rounds ?? []) {
     const [a, b] = of.map((dot) => left.get(dot));
     const merged = a && b && mergedOf(a, b, base, true, { ...rules, key: name.key });
     if (a === undefined || b === undefined || merged === undefined) break;
@@ -33,6 +36,13 @@ export async function mergeLastVersions(
   const contents = [...left.values()].filter((one, at, all) => all.findIndex((other) => isSame(one, other)) === at);
   const [a, b, ...more] = values;
   if (contents.length < 2 || a === undefined || b === undefined || more.length > 0) return { contents };
-  const base = await sharedBase(ports, a, b);
+  const acts = await Acts.readFor(ports, [a, b]);
+  const base = acts && (await provenBase(ports, acts, a, b).catch(unlessUnproven));
   return { contents, base: base && aligned(base, values).version };
+}
+
+/** Without a proof, the versions return as siblings without a base. */
+function unlessUnproven(error: unknown): undefined {
+  whyUnproven(error);
+  return undefined;
 }

@@ -1,0 +1,56 @@
+/** Splits a value into the *units* that a merge takes whole: lines, also those of a field, fields, and list items. */
+import { isUtf8 } from 'node:buffer';
+import { hashOfValue } from '../../../base/formats/values.ts';
+import { withoutTargets } from '../../../shared/links/rewrites.ts';
+import { canonical, isArray, isObject, type Json, member, parseLossless } from '../../../shared/merge/json-value.ts';
+import { withoutMark } from '../../../shared/merge/merge-law.ts';
+import { isBlankLine, isTicked, normalizeLineContent } from '../../../shared/merge/outline.ts';
+import type { MergeKind } from '../../../shared/merge/versions.ts';
+import type { Content } from '../moving/writes.ts';
+
+/** How often a value has each unit. */
+export type Units = ReadonlyMap<string, number>;
+
+/** The units in their order. Returns `undefined` for a value that is not of this kind. */
+export function listUnits(content: Content, kind: MergeKind): readonly string[] | undefined {
+  const type = `type ${content.contentType}`;
+  if (kind === 'binary') return [type, hashOfValue(content)];
+  const text = Buffer.from(content.value ?? []).toString();
+  if (kind === 'text') return [type, ...linesOf(text, '')];
+  const json = parseLossless(text);
+  return json === undefined ? undefined : [type, ...fieldsOf(json, '')];
+}
+
+export function countUnits(units: readonly string[]): Units {
+  const counts = new Map<string, number>();
+  for (const unit of units) counts.set(unit, (counts.get(unit) ?? 0) + 1);
+  return counts;
+}
+
+export function differOnlyInLinks(a: Content, b: Content): boolean {
+  return a.contentType === b.contentType && textWithoutTargets(a) === textWithoutTargets(b);
+}
+
+function textWithoutTargets({ value = new Uint8Array(), contentType }: Content): string {
+  return withoutTargets(Buffer.from(value).toString(isUtf8(value) ? 'utf8' : 'latin1'), contentType);
+}
+
+/** A tick is a unit of its own, because one person may tick an item that another adds too. */
+function linesOf(text: string, path: string): readonly string[] {
+  return withoutMark(text.split(/\r\n?|\n/)).flatMap((line) => {
+    const unit = `${path}\n${normalizeLineContent(line)}`;
+    return isBlankLine(line) ? [] : isTicked(line) ? [unit, `${unit}\nticked`] : [unit];
+  });
+}
+
+/** A list adds nothing to the path, because a cell of several values may also hold a single one. */
+function fieldsOf(value: Json, path: string): readonly string[] {
+  if (typeof value === 'string') return linesOf(value, path);
+  if (isArray(value))
+    return value.flatMap((item) => {
+      const id = isObject(item) ? member(item, 'id') : undefined;
+      return fieldsOf(item, id === undefined ? path : `${path}#${canonical(id)}`);
+    });
+  if (isObject(value)) return Object.entries(value).flatMap(([name, one]) => fieldsOf(one, path + canonical(name)));
+  return value === null ? [] : [`${path} ${canonical(value)}`];
+}
