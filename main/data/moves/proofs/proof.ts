@@ -1,6 +1,6 @@
 /** Gathers what a proof needs, has `check.ts` decide, and reports a failure. */
 import { type CausalContext, EMPTY_CONTEXT, type ReadSibling, union } from '../../../../p2p/index.ts';
-import { covering, dotsOf, isIn } from '../../../base/formats/versions.ts';
+import { covering, dotsOf, isIn, isLive } from '../../../base/formats/versions.ts';
 import { ApiError } from '../../../contract/api-error.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import { t } from '../../../shared/messages/errors.ts';
@@ -36,8 +36,13 @@ export interface Deleted {
 export type Proof =
   | { readonly kind: 'same' }
   | Merged
-  /** `marks` are those that were read, or just written, at the record's later keys. */
-  | { readonly kind: 'copied'; readonly move: Move; readonly marks: CausalContext }
+  /** `marks` were read, or just written, at the record's later keys. `beside` are its versions, if it is at this key. */
+  | {
+      readonly kind: 'copied';
+      readonly move: Move;
+      readonly marks: CausalContext;
+      readonly beside?: readonly ReadSibling[];
+    }
   | { readonly kind: 'copied'; readonly copies: readonly Content[] }
   | Deleted
   | { readonly kind: 'relinked'; readonly field?: string };
@@ -49,8 +54,6 @@ export interface Write {
   readonly name: KeyName;
   readonly content: Content | ReadSibling;
   readonly context: CausalContext;
-  /** The live siblings that the write leaves. */
-  readonly left: readonly ReadSibling[];
 }
 
 /** A proof has failed, so the version stays. Repeating the write would fail again. */
@@ -106,7 +109,7 @@ export async function proveReplaced(ports: MovePorts, write: Write, version: Rea
 
 async function holdsWithoutHistory(
   ports: MovePorts,
-  { name, content, context, left }: Write,
+  { name, content, context }: Write,
   version: ReadSibling,
   proof: Exclude<Proof, Merged | Deleted>,
 ): Promise<boolean> {
@@ -115,7 +118,8 @@ async function holdsWithoutHistory(
   if ('copies' in proof) return proof.copies.some((copy) => hasSameValue(copy, version));
   // Beside the version that has the edit, a write without it would look like its revert.
   const isMarked = ({ past }: ReadSibling): boolean => hasMarkOf(past, proof.move, version);
-  if (left.some(isMarked)) return 'past' in content && isMarked(content);
+  if (proof.beside?.some((one) => isLive(one) && !isIn(context, one) && isMarked(one)))
+    return 'past' in content && isMarked(content);
   return hasMarkOf(proof.marks, proof.move, version);
 }
 

@@ -28,13 +28,10 @@ export async function replaceVersions(
   const seen = context === '' ? past : union(past, contextOfToken(bucket, key, context));
   // Close open deletions here, or `births.ts` would treat this write as the creation of a new record.
   const closing = isLive(content) ? closingMarks(seen) : EMPTY_CONTEXT;
-  const live = siblings.filter(isLive);
   const replacesAll = ports.bucketSettings(bucket).resolution === 'lww';
-  const left = replacesAll ? [] : live.filter((one) => !isIn(seen, one));
-  for (const sibling of live.filter((one) => !left.includes(one))) {
-    const write = { name: { bucket, key }, content, context: union(seen, closing), left };
+  const write = { name: { bucket, key }, content, context: union(seen, closing) };
+  for (const sibling of siblings.filter((one) => isLive(one) && (replacesAll || isIn(seen, one))))
     await proveReplaced(ports, write, sibling, typeof proofs === 'function' ? proofs(sibling) : proofs);
-  }
   const { value, contentType } = content;
   const own = stepWriteId(content, id, kind);
   const writeId = isCopy && isLive(content) && 'writeId' in content ? withLastChange(own, content) : own;
