@@ -47,21 +47,10 @@ const LAYERS = {
 };
 
 const MOVE_CODE = '^main/data/(folder-)?moves/';
-/** The modules of the move code that other features may import. A new module is private until it is listed. */
+/** The modules of the move code that other features may import. */
 const MOVES_API = [
-  // Questions about records, and the marks for a write.
-  'moves/(identity|write-marks|ports)',
-  // Operations and reads that follow moves.
-  'moves/(reads|hidden|moving/(move-key|unused-key|writes)|lookup/follow-record)',
-  'moves/(late/(follow|settle|late-edits|merge-base)|deleted/(revive|last-versions)|proofs/(replace|proof|failures)|backups/note-walk)',
-  // The parts of backups, counts, expiry and the Trash that decode marks.
-  'moves/(backups/(backed-up|copies)|record/counted|deleted/(expired|deleted-records))',
-  // The sides of a conflict, and the marks for a patch of its undisputed fields.
-  'moves/disputes/(dispute|patch-marks)',
-  'folder-moves/(deletions|entries|folder-moves|forwarder|removals|routes|targets)',
-  // The steps of a write and the background work, which the member starts.
-  'moves/(record/births|lookup/departures|late/late-deletions|deleted/awaited)',
-  'folder-moves/(late-edits|marking)',
+  'moves/index',
+  'folder-moves/(deletions|entries|folder-moves|forwarder|late-edits|marking|removals|routes|targets)',
 ].map((modules) => `^main/data/${modules}\\.ts$`);
 
 const PRODUCT = '^(p2p|storage|main|renderer)/';
@@ -200,7 +189,7 @@ module.exports = {
     ),
     forbid(
       'identity-public-api',
-      'The move code hides how it decodes lineage and origins. Ask main/data/moves/identity.ts about the record.',
+      'The move code hides how it decodes lineage and origins. Ask main/data/moves/index.ts about the record.',
       { path: PRODUCT, pathNot: MOVE_CODE },
       { path: MOVE_CODE, pathNot: MOVES_API },
     ),

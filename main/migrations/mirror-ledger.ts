@@ -57,7 +57,7 @@ async function markFetched({ bucket, ledger, team, changed }: Workspace): Promis
   for (const entry of ledger.entries) {
     const { path, key, base, role } = entry;
     if (entry.isFetched || (!isLockFile(path) && databaseNameOf(key) === undefined)) continue;
-    const history = await unlessUnreachable(team.moves.keys.history({ bucket, key }));
+    const history = await unlessUnreachable(team.moves.history({ bucket, key }));
     if (history === undefined || (history.siblings.length === 0 && history.away !== undefined)) {
       isComplete = false;
       continue;

@@ -13,8 +13,8 @@ import type { Scope } from '../base/runtime/scope.ts';
 import { repeat } from '../base/runtime/work-queue.ts';
 import type { KeyName } from '../contract/index.ts';
 import { Registry } from '../data/ids/registry.ts';
-import { isCreation, locate, resolveRecordOrigin, sightingOf } from '../data/moves/identity.ts';
 import { dotOf, isLive } from '../base/formats/versions.ts';
+import { locate, sightingOf, isCreation, resolveRecordOrigin } from '../data/moves/index.ts';
 import { eachLimit } from '../shared/each-limit.ts';
 import { isSameKey, keyId } from '../shared/same-key.ts';
 import { BasePages, type Page } from '../exchange/import-bases/base-pages.ts';
@@ -72,7 +72,7 @@ async function repairRow(registry: Registry, { name, origin, at, hasPredecessor 
   const { ports } = registry;
   const lost = await lostIds(registry, name);
   if (lost.length === 0) return;
-  const { siblings, versions } = await ports.keys.history(name);
+  const { siblings, versions } = await ports.history(name);
   const own: ReadSibling[] = [];
   for (const one of [...siblings, ...versions].filter(isLive))
     if ((await resolveRecordOrigin(ports, name, one)) === origin) own.push(one);

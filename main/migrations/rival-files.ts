@@ -10,31 +10,28 @@ import { asLastChanged, EMPTY_CONTEXT, isInternalBucket, type ReadSibling, type 
 import { isReader } from '../base/engine/access.ts';
 import type { Engine } from '../base/engine/engine.ts';
 import { listPages, storedRows } from '../base/engine/every-key.ts';
-import { execute } from '../base/engine/outcomes.ts';
+import { type Keys, mergesAutomatically } from '../base/engine/keys.ts';
+import { execute, unlessRefused } from '../base/engine/outcomes.ts';
 import { workerRankOf } from '../base/engine/turns.ts';
 import { splitExtension } from '../base/formats/name-type.ts';
 import { savedRows } from '../base/runtime/saved.ts';
 import type { Scope } from '../base/runtime/scope.ts';
 import { repeat, WorkQueue } from '../base/runtime/work-queue.ts';
 import type { KeyName } from '../contract/index.ts';
+import { hasAnyArrived, replaceVersions } from '../data/moves/index.ts';
 import { isFile } from '../shared/content-type.ts';
 import { isSameKey, keyId } from '../shared/same-key.ts';
 import { suffixedFile } from '../shared/meaning/rows.ts';
-import { covering, isLive } from '../base/formats/versions.ts';
-import { hasAnyArrived } from '../data/moves/identity.ts';
-import { isFollowedIn, type MovePorts } from '../data/moves/ports.ts';
-import { isSame } from '../data/moves/moving/writes.ts';
+import { covering, isLive, isSame } from '../base/formats/versions.ts';
 import { editsAddingLink, hasSeen, latestOf } from '../data/links/link-author.ts';
 import { isWhole, type Links } from '../data/links/links.ts';
 import { relink } from '../data/links/relink.ts';
-import { attempt } from '../data/moves/proofs/proof.ts';
-import { replaceVersions } from '../data/moves/proofs/replace.ts';
 
 interface RivalFilesInit {
   readonly engine: Engine;
   readonly store: Pick<Store, 'list' | 'meta' | 'commit'>;
   readonly self: string;
-  readonly ports: MovePorts;
+  readonly ports: Keys;
   readonly links: Pick<Links, 'links' | 'scan' | 'planRelink'>;
 }
 
@@ -59,7 +56,7 @@ export function separateRivalFiles(scope: Scope, init: RivalFilesInit): void {
   const { engine, store, ports } = init;
   const failure = 'Attachments with the same name could not be separated; it is tried again.';
   const isWanted = (bucket: string): boolean =>
-    !isInternalBucket(bucket) && isFollowedIn(ports, bucket) && !isReader(engine);
+    !isInternalBucket(bucket) && mergesAutomatically(ports, bucket) && !isReader(engine);
   const queue = new WorkQueue<{ readonly name: KeyName; attempts: number }>(scope, {
     idOf: ({ name }) => keyId(name),
     waitingMax: WAITING_MAX,
@@ -117,7 +114,7 @@ async function separateKept(init: RivalFilesInit, bucket: string): Promise<boole
 /** Returns false if the key has no rivals. */
 async function separate(init: RivalFilesInit, name: KeyName): Promise<boolean> {
   const { ports, links } = init;
-  const { siblings, versions } = await ports.keys.history(name);
+  const { siblings, versions } = await ports.history(name);
   const rivals = siblings.every(isLive) ? rivalsIn([...siblings, ...versions.filter(isLive)]) : [];
   const keeper = siblings.length > 1 ? rivals[0]?.last : siblings[0];
   const leaving = rivals.filter(({ last }) => !isSame(last, keeper));
@@ -138,11 +135,11 @@ async function separate(init: RivalFilesInit, name: KeyName): Promise<boolean> {
   const copies = [keeper];
   for (const rival of leaving) {
     if (!(await detach(init, name, rival, sourcesOf(rival)))) return true;
-    const copy = await ports.keys.history(copyOf(name, rival));
+    const copy = await ports.history(copyOf(name, rival));
     copies.push(...copy.siblings, ...copy.versions);
   }
   const step = { id: siblings.map(({ dot }) => dot).toSorted(), past: covering(siblings), kind: 'relink' } as const;
-  await attempt(replaceVersions(ports, { name, siblings }, keeper, step, { kind: 'copied', copies }));
+  await unlessRefused(replaceVersions(ports, { name, siblings }, keeper, step, { kind: 'copied', copies }));
   return true;
 }
 
@@ -184,7 +181,7 @@ async function wasKept({ engine, ports }: RivalFilesInit, name: KeyName, rival: 
   for await (const { entries } of listPages(engine, { bucket, prefix: `${splitExtension(name.key)[0]} (` }))
     keys.push(...entries.map(({ key }) => key));
   for (const key of keys)
-    if ((await ports.keys.read({ bucket, key })).siblings.some((one) => isSame(one, rival.last))) return true;
+    if ((await ports.read({ bucket, key })).siblings.some((one) => isSame(one, rival.last))) return true;
   return false;
 }
 
@@ -200,7 +197,7 @@ async function detach(
 ): Promise<boolean> {
   const to = copyOf(from, rival);
   if (Buffer.byteLength(to.key) > KEY_BYTES_MAX) return false;
-  const { siblings } = await ports.keys.read(to);
+  const { siblings } = await ports.read(to);
   if (siblings.length === 0 && sources.length > 0)
     await replaceVersions(ports, { name: to, siblings }, rival.last, {
       id: [rival.last.dot],

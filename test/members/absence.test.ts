@@ -45,7 +45,7 @@ function counting(bucket: string) {
 }
 
 async function addTombstones(device: Device, bucket: string, prefix: string, count: number): Promise<void> {
-  const { keys } = device.member.backend.session.moves;
+  const keys = device.member.backend.session.moves;
   for (let index = 0; index < count; index += 1) {
     const name = { bucket, key: `${prefix}${index}` };
     await engineOf(device).execute({ kind: 'put', ...name, value: Buffer.from('x'), contentType: 'text/plain' });
@@ -210,7 +210,7 @@ test('a backup has no line for a deleted movement', TIMEOUT, async (t) => {
       .map((line) => (JSON.parse(line) as { key: string }).key);
   const [key = '', ...others] = await ledger();
   assert.equal(others.length, 2);
-  const { keys } = ada.member.backend.session.moves;
+  const keys = ada.member.backend.session.moves;
   const { context } = await team.run(keys.read({ bucket: COUNTS_BUCKET, key }));
   await team.run(keys.write({ bucket: COUNTS_BUCKET, key, context, value: undefined, contentType: '' }));
   assert.deepEqual(await ledger(), others);

@@ -34,7 +34,7 @@ async function setUp(t: TestContext, boots: number) {
   await team.pass(5_000);
   /** Writes the record again, as if it had been saved in further boots. */
   async function age(device: Device, more: number, seed: string): Promise<void> {
-    const { keys } = device.member.backend.session.moves;
+    const keys = device.member.backend.session.moves;
     const { context, siblings } = await team.run(keys.read({ bucket, key: 'Drill' }));
     const past = union(contextOfToken(bucket, 'Drill', context), agedContext(more, seed));
     await team.run(
@@ -121,7 +121,7 @@ test('a moved aged record returns from a backup in a new team, and leaves the Tr
   assert.partialDeepStrictEqual(await dan.call('findRecord', { id: id! }), { state: 'found', key: 'Auger' });
 
   const versions = async () =>
-    (await team.run(ben.member.backend.session.moves.keys.history({ bucket, key: 'Drill' }))).versions;
+    (await team.run(ben.member.backend.session.moves.history({ bucket, key: 'Drill' }))).versions;
   await ada.call('deleteRecord', { bucket, key: 'Auger' });
   assert.equal((await versions()).length, 1);
   await ada.call('emptyTrash', {});
@@ -150,9 +150,7 @@ test('a title that was reused daily for five years still begins a new record', T
   ]);
   const past = unionOf([...ended, birthMarks(name, 'today')]);
   const value = Buffer.from('{"n":1}');
-  await team.run(
-    ada.member.backend.session.moves.keys.write({ ...name, value, contentType: 'application/json', past }),
-  );
+  await team.run(ada.member.backend.session.moves.write({ ...name, value, contentType: 'application/json', past }));
   const [id] = (await ada.call('recordIds', { bucket, keys: ['Drill'] })).ids;
   await ada.call('deleteRecord', name);
   const { context } = await save(ada, { n: 2 }, (await read(ada)).context);

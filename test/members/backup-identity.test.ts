@@ -11,7 +11,7 @@ import { contextOf } from '../../main/base/formats/versions.ts';
 import { marksToDepart, resolveRecordOrigin } from '../../main/data/moves/record/origin.ts';
 import type { ExportLine } from '../../main/exchange/backup/backup-line.ts';
 import { exportLines } from '../../main/exchange/backup/transfer-export.ts';
-import { originsAt } from '../../main/data/moves/identity.ts';
+import { originsAt } from '../../main/data/moves/lookup/identity.ts';
 import { TIMEOUT } from '../patience.ts';
 import { type Device, formTeam, VirtualTeam } from './virtual-team.ts';
 
@@ -75,10 +75,10 @@ class Office {
 
   async depart(path: string): Promise<void> {
     const { moves } = this.session;
-    const read = await this.world.run(moves.keys.read(nameOf(path)));
+    const read = await this.world.run(moves.read(nameOf(path)));
     const past = await this.world.run(marksToDepart(moves, nameOf(path), contextOf(read)));
     await this.world.run(
-      moves.keys.write({ ...nameOf(path), value: undefined, contentType: '', context: read.context, past }),
+      moves.write({ ...nameOf(path), value: undefined, contentType: '', context: read.context, past }),
     );
   }
 
@@ -99,7 +99,7 @@ class Office {
   }
 
   async origin(path: string): Promise<string | undefined> {
-    const { siblings } = await this.world.run(this.session.moves.keys.read(nameOf(path)));
+    const { siblings } = await this.world.run(this.session.moves.read(nameOf(path)));
     return this.world.run(resolveRecordOrigin(this.session.moves, nameOf(path), siblings[0]!));
   }
 

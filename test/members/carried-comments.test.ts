@@ -230,7 +230,7 @@ test('a record whose title was reused keeps its comments as long as its versions
   const shop = await office(team, 'shop');
   const plan = { bucket, key: 'Plan' };
   const hasFirstText = async () => {
-    const { versions } = await team.run(shop.member.backend.session.moves.keys.history(plan));
+    const { versions } = await team.run(shop.member.backend.session.moves.history(plan));
     return versions.some(({ value = [] }) => Buffer.from(value).toString() === 'first');
   };
   await shop.call('beginBucket', { bucket });

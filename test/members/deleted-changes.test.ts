@@ -24,7 +24,7 @@ const move = (device: Device, from: string, to: string) =>
 
 /** Reads through the engine, which merges nothing. */
 async function stored(device: Device, key: string) {
-  const read = await device.member.backend.activeSession.moves.keys.read({ bucket, key });
+  const read = await device.member.backend.activeSession.moves.read({ bucket, key });
   const texts = read.siblings.flatMap(({ value }) => (value === undefined ? [] : [Buffer.from(value).toString()]));
   return { ...read, rows: texts.toSorted().map((text): unknown => JSON.parse(text)) };
 }

@@ -53,7 +53,7 @@ async function setUp(t: TestContext, { isFolder = true, others = [] as readonly 
     const texts = new Set<string>();
     for (const { member } of office)
       for (const key of keys) {
-        const { siblings, versions } = await team.run(member.backend.session.moves.keys.history({ bucket, key }));
+        const { siblings, versions } = await team.run(member.backend.session.moves.history({ bucket, key }));
         for (const { value } of [...siblings, ...versions]) if (value) texts.add(Buffer.from(value).toString());
       }
     return [...texts].sort();
@@ -182,7 +182,7 @@ test('an undo returns counts, ids and large files, and spares a key that was reu
   const { [film.key]: _, ...texts } = await contents(ada);
   assert.deepEqual(texts, { Pay: 'successor', 'Pay 2': 'moved', [saw.key]: '{"stock":7}' });
   assert.deepEqual(await ada.call('recordIds', { bucket, keys: [saw.key] }), ids);
-  const [version] = (await team.run(moves.keys.read({ bucket, key: film.key }))).siblings;
+  const [version] = (await team.run(moves.read({ bucket, key: film.key }))).siblings;
   const manifest = decodeManifest(version?.value ?? Buffer.of(), version?.contentType ?? '') ?? assert.fail();
   assert.ok(bytes.equals(await team.run(buffer(files.read(manifest)))));
 });

@@ -200,7 +200,7 @@ test('equal copies of a moved note become one without a common ancestor', TIMEOU
   await move(ada, 'c/back', 'b/back');
   const ports = ada.member.backend.session.moves;
   for (const [path, text] of Object.entries({ 'b/equal': 'x', 'b/other': 'y', 'b/back': 'x' })) {
-    const { past, contentType } = (await team.run(ports.keys.read(at(path)))).siblings[0]!;
+    const { past, contentType } = (await team.run(ports.read(at(path)))).siblings[0]!;
     const step = { id: ['copy'], past: difference(past, withoutMarks(past)) };
     await team.run(
       replaceVersions(ports, { name: at(path), siblings: [] }, { value: Buffer.from(text), contentType }, step),
@@ -471,7 +471,7 @@ test('emptying the Trash erases earlier records of a title, but no live one', TI
   await team.until(async () => assert.equal((await ada.call('emptying', {})).emptying, null));
   const stored: string[] = [];
   for (const key of ['draft', 'x', 'y', 'z', 'last']) {
-    const { versions } = await team.run(ada.member.backend.session.moves.keys.history({ bucket: 'a', key }));
+    const { versions } = await team.run(ada.member.backend.session.moves.history({ bucket: 'a', key }));
     stored.push(...versions.map(({ value }) => new TextDecoder().decode(value)));
   }
   assert.deepEqual(stored, ['alive 2', 'alive 1']);

@@ -52,7 +52,7 @@ for (const age of ['without a birth', 'with a birth', 'that was moved'] as const
     if (age === 'that was moved') await move(ada, 'Draft', 'Drill');
     const id = (await ada.call('recordIds', { bucket, keys: ['Drill'] })).ids[0]!;
     await team.pass(5_000);
-    const [first] = (await team.run(portsOf(ada).keys.read(nameOf('Drill')))).siblings;
+    const [first] = (await team.run(portsOf(ada).read(nameOf('Drill')))).siblings;
     const origin = (await team.run(resolveRecordOrigin(portsOf(ada), nameOf('Drill'), first!)))!;
     /** Heals the team, and waits until every device shows this stock, and finds the first record in this state. */
     async function expect(stock: object, state: 'live' | 'deleted' | 'departed', key: string): Promise<void> {
@@ -204,10 +204,10 @@ for (const age of ['without a birth', 'with a birth', 'that was moved'] as const
       await team.pass(5_000);
       await move(ben, 'Drill', 'Saw');
       const ports = portsOf(ada);
-      const seen = await team.run(ports.keys.read(nameOf('Drill')));
+      const seen = await team.run(ports.read(nameOf('Drill')));
       const past = await team.run(marksToDepart(ports, nameOf('Drill'), contextOf(seen)));
       await team.run(
-        ports.keys.write({ ...nameOf('Drill'), value: undefined, contentType: '', context: seen.context, past }),
+        ports.write({ ...nameOf('Drill'), value: undefined, contentType: '', context: seen.context, past }),
       );
       await expect({}, 'departed', 'Saw');
       await ada.call('restoreBucket', { bucket, at });

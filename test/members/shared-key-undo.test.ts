@@ -4,7 +4,6 @@ import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
 import { openKeys } from '../../main/base/engine/keys.ts';
 import { undeleteVersions } from '../../main/data/bulk/undeletion.ts';
-import { movePortsOf } from '../../main/data/moves/ports.ts';
 import { TIMEOUT } from '../patience.ts';
 import { type Device, formTeam } from './virtual-team.ts';
 
@@ -142,7 +141,7 @@ test('an undo that was interrupted between the two notes continues', TIMEOUT, as
   const keys = openKeys(ada.member.dispatch.engine());
   const write = t.mock.fn(keys.write.bind(keys));
   write.mock.mockImplementationOnce(() => Promise.reject(new Error('interrupted')), 1);
-  const context = { ports: movePortsOf({ ...keys, write }), journal: { replaced: () => Promise.resolve([]) } };
+  const context = { ports: { ...keys, write }, journal: { replaced: () => Promise.resolve([]) } };
   const undelete = (isResumed: boolean) =>
     team.run(undeleteVersions({ ...context, isResumed }, { bucket, key: KEY }, dots));
   await assert.rejects(undelete(false), /interrupted/);

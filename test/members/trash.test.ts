@@ -36,7 +36,7 @@ async function setUp(t: TestContext, { hasOrigins = true } = {}) {
     const texts = new Set<string>();
     for (const { member } of [ada, ben])
       for (const key of keys) {
-        const { siblings, versions } = await team.run(member.backend.session.moves.keys.history({ bucket, key }));
+        const { siblings, versions } = await team.run(member.backend.session.moves.history({ bucket, key }));
         for (const { value } of [...siblings, ...versions]) if (value) texts.add(Buffer.from(value).toString());
       }
     assert.deepEqual([...texts].sort(), expected);

@@ -2,10 +2,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
+import { aligned, type Counted } from '../../main/base/formats/aligning.ts';
+import { utf8TextOf } from '../../main/base/formats/values.ts';
+import type { Content } from '../../main/base/formats/versions.ts';
 import { type LinePorts, reserveMovement } from '../../main/data/counts/lines.ts';
 import { inverseOf, movementsOf, parseDecimal, withMovements } from '../../main/base/formats/movements.ts';
-import { aligned, type Counted, utf8TextOf } from '../../main/data/moves/record/counted.ts';
-import type { Content } from '../../main/data/moves/moving/writes.ts';
 import { EMPTY_CONTEXT, union } from '../../p2p/index.ts';
 
 const NAME = { bucket: 'stock', key: 'bearing' };

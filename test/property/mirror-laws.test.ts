@@ -122,14 +122,14 @@ class Users {
       const key = random.pick(this.#paths.filter((other) => other !== name.key));
       return moveKey(ben, name, { bucket: BUCKET, key });
     }
-    const { siblings } = await ben.keys.read(name);
+    const { siblings } = await ben.read(name);
     const live = siblings.filter(isLive);
     const seen = action === 'edit' && live.length > 0 ? [random.pick(live)] : siblings;
     const lines = [...new Set(seen.filter(isLive).flatMap((one) => linesOf(textOf(one))))];
     const written = new Set<string>();
     if (action === 'delete') for (const line of lines) this.deleted.add(line);
     const value = action === 'delete' ? undefined : Buffer.from(this.#edited(lines.join('\n\n'), written));
-    await ben.keys.write({ ...name, value, contentType: value ? 'text/markdown' : '', past: covering(seen) });
+    await ben.write({ ...name, value, contentType: value ? 'text/markdown' : '', past: covering(seen) });
     for (const line of written) this.saved.add(line);
   }
 

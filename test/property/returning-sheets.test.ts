@@ -11,7 +11,6 @@ import { openKeys } from '../../main/base/engine/keys.ts';
 import type { SheetReport } from '../../main/contract/index.ts';
 import { beginBucket } from '../../main/data/folders/everywhere.ts';
 import { moveKey } from '../../main/data/moves/moving/move-key.ts';
-import { movePortsOf } from '../../main/data/moves/ports.ts';
 import { BASE_HEADING } from '../../main/exchange/sheets/changes/export-base.ts';
 import { exportTable, importSheet, type SheetImport } from '../../main/exchange/sheets/index.ts';
 import { cellToText } from '../../main/shared/fields/cell.ts';
@@ -122,7 +121,7 @@ class Office {
 
   async #rename(part: Part, step: number): Promise<void> {
     const key = `${part.key}-${step}`;
-    await moveKey(movePortsOf(openKeys(this.#bucket.engine)), { bucket: 'b', key: part.key }, { bucket: 'b', key });
+    await moveKey(openKeys(this.#bucket.engine), { bucket: 'b', key: part.key }, { bucket: 'b', key });
     [part.key, part.moves] = [key, part.moves + 1];
     this.#note('rename');
   }

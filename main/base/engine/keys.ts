@@ -1,6 +1,6 @@
 /** The way in which features read and write keys. Requests are retried while the engine is overloaded. */
 import { randomUUID } from 'node:crypto';
-import { isInternalBucket } from '../../../p2p/index.ts';
+import { contextOfToken, isInternalBucket } from '../../../p2p/index.ts';
 import type {
   AvailablePolicyName,
   Command,
@@ -46,7 +46,7 @@ export interface KeysOptions {
 
 type KeyPut = Omit<Extract<Command, { readonly kind: 'put' }>, 'kind' | 'w'>;
 
-export interface Keys<E extends KeyEngine = KeyEngine> {
+export interface Keys<E extends KeyEngine = KeyEngine> extends Pick<KeyEngine, 'clock' | 'bucketSettings'> {
   /** Runs other commands with the same options, but without the fallback. */
   readonly engine: E;
   /** The default policy is `available`. */
@@ -104,6 +104,8 @@ export function openKeys<E extends KeyEngine>(base: E, options: KeysOptions = {}
 
   return {
     engine,
+    clock: engine.clock,
+    bucketSettings: (bucket) => engine.bucketSettings(bucket),
     read(name) {
       const command: Command = { kind: 'get', policy: 'available', ...name };
       return execute(command, { ...command, r: 'one' }, 'read');
@@ -158,4 +160,21 @@ function keepingFiles(files: FileKeeper): EngineStep {
     const put = (): Promise<WriteOutcome> => expectWithRetry(next, command, 'written');
     return { ...(await files.keep({ bucket, key, w }, manifest, put)), kind: 'written' };
   };
+}
+
+/** Gives each read the key's whole context as `withHidden`, so that it has the marks of hidden versions too. */
+export function withHiddenContexts(keys: Keys): Keys {
+  return {
+    ...keys,
+    async read({ bucket, key }) {
+      const read = await keys.read({ bucket, key });
+      return { ...read, withHidden: contextOfToken(bucket, key, read.context) };
+    },
+  };
+}
+
+/** Whether the bucket keeps siblings and merges them automatically. Only then do late edits follow moves. */
+export function mergesAutomatically(source: Pick<Keys, 'bucketSettings'>, bucket: string): boolean {
+  const { merging, resolution } = source.bucketSettings(bucket);
+  return merging === 'auto' && resolution === 'siblings';
 }

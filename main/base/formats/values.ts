@@ -103,3 +103,9 @@ export function hashOfCanonical(content: Pick<ReadSibling, 'value' | 'contentTyp
   const json = text === undefined ? undefined : parseLossless(text);
   return json === undefined ? hashOfValue(content) : hashOfBytes(Buffer.from(canonical(json)));
 }
+
+/** Returns `undefined` for a deletion, and for bytes that are not UTF-8. */
+export function utf8TextOf({ value }: Pick<ReadSibling, 'value'>): string | undefined {
+  const encoded = value && encodeValue(value);
+  return encoded?.encoding === 'utf8' ? encoded.value : undefined;
+}

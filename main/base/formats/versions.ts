@@ -1,8 +1,19 @@
 /** Helpers for the versions of a key and their causal contexts. */
 import { createHash } from 'node:crypto';
 import * as v from 'valibot';
-import { covers, only, parseDot, sharedVector, union, unionOf, withoutMarks } from '../../../p2p/index.ts';
+import { MOVED_TYPE } from '../../../p2p/buckets.ts';
+import {
+  asLastChanged,
+  covers,
+  only,
+  parseDot,
+  sharedVector,
+  union,
+  unionOf,
+  withoutMarks,
+} from '../../../p2p/index.ts';
 import type { CausalContext, Dot, EarlierVersion, KeyState, ReadSibling } from '../../../p2p/index.ts';
+import { hasLastChange } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
 
 /** 84 bits. Two hashes and a prefix must fit into an actor's 32 bytes. */
@@ -80,4 +91,38 @@ export function writesSeenBy({ past }: Pick<ReadSibling, 'past'>): string {
 /** Whether `known` covers each actor's latest write in `past`. */
 export function hasLatest(known: CausalContext, past: CausalContext): boolean {
   return [...withoutMarks(past).upper].every(([actor, counter]) => covers(known, { actor, counter }));
+}
+
+export type Content = Pick<ReadSibling, 'value' | 'contentType' | 'origin'>;
+
+export const DEPARTED: Content = { value: undefined, contentType: MOVED_TYPE };
+
+export const DELETED_CONTENT: Content = { value: undefined, contentType: '' };
+
+export function isDeletion(content: Content): boolean {
+  return !isLive(content) && !isDeparture(content);
+}
+
+export function isDeparture({ value, contentType }: Content): boolean {
+  return value === undefined && contentType === MOVED_TYPE;
+}
+
+export function isSame(a: Content, b: Content | undefined): boolean {
+  if (a.value === undefined || b?.value === undefined) return false;
+  return a.contentType === b.contentType && Buffer.compare(a.value, b.value) === 0;
+}
+
+/** A hash of the author and time of a version's last change. Copies and rewritten links keep it. */
+export function lastChangeOf(version: ReadSibling): string {
+  const { writtenBy, writtenAt } = asLastChanged(version);
+  return hashOfParts(writtenBy, `${Math.floor(writtenAt)}`);
+}
+
+export function hasMark(context: CausalContext, { upper }: CausalContext): boolean {
+  return [...upper.keys()].every((actor) => context.upper.has(actor));
+}
+
+/** Whether `copy` carries the author and time of the last change of `source`, as a move's copy does. */
+export function isCopiedFrom(copy: ReadSibling, source: ReadSibling): boolean {
+  return hasLastChange(copy) && lastChangeOf(copy) === lastChangeOf(source);
 }

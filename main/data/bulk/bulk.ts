@@ -19,8 +19,8 @@ import type { JobRunner, Jobs } from '../../base/runtime/jobs.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
 import type { Links } from '../links/links.ts';
-import type { MovePorts } from '../moves/ports.ts';
 import { isLive } from '../../base/formats/versions.ts';
+import type { MovingKeys } from '../moves/index.ts';
 import { deletionSteps, surveyDeletion } from './deletion-plan.ts';
 import { JobRun, type RunInit } from './job-run.ts';
 import { keepRowName } from './name-fields.ts';
@@ -28,7 +28,7 @@ import { BULK_STATE, type BulkPlan, type BulkState, planFile, readPlan } from '.
 import { type BucketPorts, moveSteps, prepareBuckets } from './steps.ts';
 
 export interface BulkInit extends BucketPorts, Pick<RunInit, 'forwarder' | 'rows'> {
-  readonly portsOf: (engine: Engine) => MovePorts;
+  readonly portsOf: (engine: Engine) => MovingKeys;
   readonly links: Pick<Links, 'planRelink' | 'findExclusiveAttachments' | 'linkedFromOutside'>;
   readonly jobs: Jobs;
 }
@@ -133,7 +133,7 @@ export async function startBulk(scope: Scope, init: BulkInit): Promise<Bulk> {
       const [only] = steps;
       // A move that finds nothing must not create its target bucket.
       const isMissing =
-        steps.length === 1 && only !== undefined && !(await runInit.ports.keys.read(only.from)).siblings.some(isLive);
+        steps.length === 1 && only !== undefined && !(await runInit.ports.read(only.from)).siblings.some(isLive);
       const emptyTargets = await findEmptyTargets(engine, items);
       if (!isMissing) await prepareBuckets(init, items, emptyTargets);
       const { id } = await start(

@@ -1,5 +1,6 @@
 /** Calls that move, duplicate and delete keys and folders, and that change many records. */
 import * as v from 'valibot';
+import type { Keys } from '../../base/engine/keys.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName, MoveItem } from '../../contract/index.ts';
 import { defineCalls } from '../../base/engine/call.ts';
@@ -9,20 +10,19 @@ import type { JobRunner, Jobs } from '../../base/runtime/jobs.ts';
 import { choiceRenames } from '../columns/validation.ts';
 import type { ExpiryPorts } from '../expiry/scan.ts';
 import { expiryWarnings } from '../expiry/warnings.ts';
-import type { MovePorts } from '../moves/ports.ts';
 import { isLive } from '../../base/formats/versions.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { withoutPaths, withoutPhrases } from '../jobs/calls.ts';
+import { type MovingKeys, unusedKey } from '../moves/index.ts';
 import { type LabelsHost, readRecordChanges } from '../patches/labels.ts';
 import type { Bulk } from './bulk.ts';
 import type { ChoiceRenames } from './choice-rename.ts';
 import { recordChange, startTableChange, type TableChangeState } from './table-change.ts';
-import { unusedKey } from '../moves/moving/unused-key.ts';
 
 export interface BulkHost {
   readonly session: {
     readonly bulk: Bulk;
-    readonly moves: MovePorts;
+    readonly moves: MovingKeys;
     readonly jobs: Jobs;
     readonly expiry: ExpiryPorts;
     readonly choiceRenames: ChoiceRenames;
@@ -184,11 +184,11 @@ function enteredBuckets(items: readonly MoveItem[]): readonly string[] {
   return items.flatMap(({ from, to }) => (from.bucket === to.bucket ? [] : [to.bucket]));
 }
 
-async function duplicate(ports: MovePorts, name: KeyName): Promise<KeyName> {
-  const [original, ...others] = (await ports.keys.read(name)).siblings.filter(isLive);
+async function duplicate(keys: Keys, name: KeyName): Promise<KeyName> {
+  const [original, ...others] = (await keys.read(name)).siblings.filter(isLive);
   if (original === undefined) throw new ApiError('NOT_FOUND', t.phrase('noSuchRecord'));
   if (others.length > 0) throw new ApiError('HAS_SIBLINGS', t.phrase('mergeBeforeDuplicate'));
-  const copy = await unusedKey(ports, name);
-  await ports.keys.write({ ...copy, value: original.value, contentType: original.contentType });
+  const copy = await unusedKey(keys, name);
+  await keys.write({ ...copy, value: original.value, contentType: original.contentType });
   return copy;
 }

@@ -1,4 +1,5 @@
 /** Plans a deletion. A folder's file that a note elsewhere links to moves to that note's folder instead. */
+import type { Keys } from '../../base/engine/keys.ts';
 import type { DeletionItem, KeyName } from '../../contract/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
@@ -12,8 +13,7 @@ import type { LinkedFile } from '../../shared/links/graph.ts';
 import { folderOf } from '../../shared/links/resolve.ts';
 import { keyId } from '../../shared/same-key.ts';
 import type { Links } from '../links/links.ts';
-import { unusedKey } from '../moves/moving/unused-key.ts';
-import type { MovePorts } from '../moves/ports.ts';
+import { unusedKey } from '../moves/index.ts';
 import type { JobStep } from './plan.ts';
 import { listItemKeys, requireSome } from './steps.ts';
 
@@ -51,13 +51,13 @@ export async function surveyDeletion(
 }
 
 /** @throws ApiError `NOT_FOUND` if there is nothing to delete. */
-export async function deletionSteps(ports: MovePorts, { names, linked }: DeletionSurvey): Promise<readonly JobStep[]> {
+export async function deletionSteps(keys: Keys, { names, linked }: DeletionSurvey): Promise<readonly JobStep[]> {
   const targets = new Map<string, KeyName>();
   const taken = new Set<string>();
   await eachLimit(linked, UNSIZED_KEYS, async ({ file, note }) => {
     const wanted = { bucket: note.bucket, key: folderOf(note.key) + file.key.slice(folderOf(file.key).length) };
     // A link to a deleted file must not start to show this one.
-    const free = unusedKey(ports, wanted, (siblings, name) => {
+    const free = unusedKey(keys, wanted, (siblings, name) => {
       const isFree = !siblings.some((one) => isLive(one) || one.origin !== 'moved') && !taken.has(keyId(name));
       if (isFree) taken.add(keyId(name));
       return isFree;

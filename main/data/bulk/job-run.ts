@@ -155,7 +155,7 @@ export class JobRun {
       // Forwarding takes an unreachable key later. A teammate's job may have taken any other.
       const follows =
         folders.length > 0 &&
-        (hasCode(error, 'QUORUM_UNREACHABLE') || !(await this.#init.ports.keys.read(from)).siblings.some(isLive));
+        (hasCode(error, 'QUORUM_UNREACHABLE') || !(await this.#init.ports.read(from)).siblings.some(isLive));
       if (!follows) stayed.push(from);
     });
     return stayed;

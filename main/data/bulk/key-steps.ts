@@ -1,17 +1,15 @@
 /** The work of a job on one key. Each function can be repeated after a restart. */
 import { asLastChanged, type ReadSibling } from '../../../p2p/index.ts';
 import { writeKind } from '../../../p2p/write-id.ts';
+import { type Keys, mergesAutomatically } from '../../base/engine/keys.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { JobRequest, KeyName } from '../../contract/index.ts';
 import { expiredVersions } from '../expiry/restored.ts';
 import { updateIdsAt } from '../ids/ids.ts';
 import { isLive } from '../../base/formats/versions.ts';
-import { hasArrivedFrom, moveKey, type MoveOptions } from '../moves/moving/move-key.ts';
-import { isFollowedIn, type MovePorts } from '../moves/ports.ts';
-import { cameFrom, resolveRecordOrigin } from '../moves/identity.ts';
-import { revive } from '../moves/deleted/revive.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { hasCode } from '../../shared/reads.ts';
+import { hasArrivedFrom, moveKey, type MoveOptions, cameFrom, revive, resolveRecordOrigin } from '../moves/index.ts';
 import { DELETION, entryOf, hashOfVersion, type UndoJournal } from '../undo/journal.ts';
 import { applyNameEdit, reversed } from './name-fields.ts';
 import type { JobStep } from './plan.ts';
@@ -20,7 +18,7 @@ import type { KeyEngine } from '../../base/engine/steps.ts';
 
 export interface StepContext {
   readonly engine: KeyEngine;
-  readonly ports: MovePorts;
+  readonly ports: Keys;
   readonly kind: JobRequest['kind'];
   readonly isUndo: boolean;
   readonly optionsFor: (from: KeyName, to: KeyName) => MoveOptions;
@@ -42,7 +40,7 @@ export interface StepContext {
  */
 export async function runStep(context: StepContext, step: JobStep): Promise<JobStep> {
   const { from, to, versions = [], origin, restored } = step;
-  const { keys } = context.ports;
+  const keys = context.ports;
   if (to !== undefined) {
     // The target is held too, because two moves onto one key would both find it free.
     return keys.inTurn([from, to], async () => {
@@ -61,9 +59,9 @@ export async function findStep(context: StepContext, step: JobStep): Promise<Job
   const { from, to } = step;
   if (to !== undefined) {
     const hasMoved = await hasArrivedFrom(ports, from, to);
-    return hasMoved ? ports.keys.inTurn(to, () => finishMove(context, { ...step, to })) : undefined;
+    return hasMoved ? ports.inTurn(to, () => finishMove(context, { ...step, to })) : undefined;
   }
-  const { siblings } = await ports.keys.read(from);
+  const { siblings } = await ports.read(from);
   const live = siblings.filter(isLive);
   if (kind === 'undeletion') return live.length > 0 ? { from, restored: live.map(hashOfVersion) } : undefined;
   if (live.length > 0 || (await journal.replaced(from)).length === 0) return undefined;
@@ -111,22 +109,21 @@ export async function moveWithIds(
  * Lets an offline device move a record before it has fetched all its keys, as during a join. The target may turn out to
  * be taken, so this applies only where members give one of two records at a key a numbered key.
  */
-function acceptingUnfetched(ports: MovePorts, from: KeyName, to: KeyName): MovePorts {
-  const { keys, bucketSettings } = ports;
-  if (![from, to].every(({ bucket }) => isFollowedIn(ports, bucket) && bucketSettings(bucket).n === 'all'))
+function acceptingUnfetched(ports: Keys, from: KeyName, to: KeyName): Keys {
+  if (![from, to].every(({ bucket }) => mergesAutomatically(ports, bucket) && ports.bucketSettings(bucket).n === 'all'))
     return ports;
-  const read: typeof keys.read = (name) =>
-    keys.read(name).catch((error: unknown) => {
+  const read: Keys['read'] = (name) =>
+    ports.read(name).catch((error: unknown) => {
       if (!hasCode(error, 'QUORUM_UNREACHABLE')) throw error;
-      return keys.read({ ...name, policy: 'unfetched' });
+      return ports.read({ ...name, policy: 'unfetched' });
     });
-  return { ...ports, keys: { ...keys, read } };
+  return { ...ports, read };
 }
 
 /** Undeletes the record that came from another bucket's key `source`, if the rule at `name` has expired it. */
-async function reviveExpired(ports: MovePorts, source: KeyName, name: KeyName): Promise<boolean> {
+async function reviveExpired(ports: Keys, source: KeyName, name: KeyName): Promise<boolean> {
   if (source.bucket === name.bucket) return false;
-  const contents = await expiredVersions(ports, name, (await ports.keys.read(name)).siblings);
+  const contents = await expiredVersions(ports, name, (await ports.read(name)).siblings);
   const [version] = contents;
   if (version === undefined) return false;
   const origin = await resolveRecordOrigin(ports, name, version);
@@ -141,7 +138,7 @@ async function remove(
   name: KeyName,
   restored: readonly string[] | undefined,
 ): Promise<JobStep> {
-  const { keys } = ports;
+  const keys = ports;
   const { siblings, context } = await keys.read(name);
   const live = siblings.filter(isLive);
   if (isResumed && live.some((one) => editedAt(one) > startedAt)) throw changed();

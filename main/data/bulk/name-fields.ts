@@ -3,13 +3,13 @@
  * repeats them, and an undo reverts only them.
  */
 import * as v from 'valibot';
-import { COLUMNS_BUCKET, type ReadSibling, union } from '../../../p2p/index.ts';
+import { COLUMNS_BUCKET, type ReadSibling } from '../../../p2p/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
 import { isSetUp } from '../../base/engine/internal-buckets.ts';
+import type { Keys } from '../../base/engine/keys.ts';
 import { unlessRefused } from '../../base/engine/outcomes.ts';
 import { jsonOf } from '../../base/formats/values.ts';
-import { covering } from '../../base/formats/versions.ts';
 import { ApiError, errorBody, fromDiskError } from '../../contract/api-error.ts';
 import type { ColumnSpec, KeyName } from '../../contract/index.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
@@ -20,12 +20,9 @@ import { t } from '../../shared/messages/errors.ts';
 import { isImportedColumn, nameColumn } from '../../shared/table/name-column.ts';
 import { isNameOfRow, repeatsNames, rowFieldValue, type TableRow, toTableRow } from '../../shared/table/rows.ts';
 import { readSchema } from '../columns/schemas.ts';
-import { findRivalMoveTarget, keepTitle } from '../moves/identity.ts';
-import type { MovePorts } from '../moves/ports.ts';
-import { marksToRewrite } from '../moves/write-marks.ts';
+import { keepTitle, rewriteLinks } from '../moves/index.ts';
 import { RowReader } from '../queries/row-reader.ts';
 import type { RowCache } from '../records/row-cache.ts';
-import { replaceVersions } from '../moves/proofs/replace.ts';
 
 /** `from` and `to` are the field's JSON. */
 export const NAME_EDIT = v.object({ field: v.string(), from: v.string(), to: v.string() });
@@ -33,7 +30,7 @@ export type NameEdit = v.InferOutput<typeof NAME_EDIT>;
 
 export interface NamePorts {
   readonly engine: Engine;
-  readonly ports: MovePorts;
+  readonly ports: Keys;
   readonly rows?: RowCache | undefined;
 }
 
@@ -79,7 +76,7 @@ export function reversed({ from, to, nameEdit }: Required<Move> & { readonly nam
  * @returns The error to report if the field keeps the former name. The row's move stands.
  */
 export async function applyNameEdit(
-  ports: MovePorts,
+  ports: Keys,
   name: KeyName,
   edit: NameEdit | undefined,
 ): Promise<ApiError | undefined> {
@@ -97,27 +94,21 @@ export async function applyNameEdit(
 export async function keepRowName(namePorts: NamePorts, name: KeyName): Promise<void> {
   const { ports } = namePorts;
   const { bucket, key } = name;
-  const other = await findRivalMoveTarget(ports, name, await ports.keys.read(name));
-  const edits = other && (await planEdits(namePorts, bucket, [{ key, formerName: other.key, name: key }]));
-  const edit = edits?.get(key);
-  // The edit comes first, so that the question stays open if it is refused.
-  if (edit !== undefined) await ports.keys.inTurn(name, () => writeEdit(ports, name, edit));
-  await keepTitle(ports, name);
+  await keepTitle(ports, name, async (other) => {
+    const edit = (await planEdits(namePorts, bucket, [{ key, formerName: other.key, name: key }])).get(key);
+    if (edit !== undefined) await ports.inTurn(name, () => writeEdit(ports, name, edit));
+  });
 }
 
-async function writeEdit(ports: MovePorts, name: KeyName, { field, from, to }: NameEdit): Promise<void> {
-  const { siblings, context } = await ports.keys.read(name);
+async function writeEdit(ports: Keys, name: KeyName, { field, from, to }: NameEdit): Promise<void> {
+  const { siblings, context } = await ports.read(name);
   for (const sibling of siblings) {
     const row = rowOf(name.key, sibling);
     if (row?.text === undefined || row.fields.get(field)?.written !== from) continue;
     const value = Buffer.from(withField(row.text, field, to));
-    if (siblings.length === 1) await ports.keys.write({ ...name, value, contentType: sibling.contentType, context });
-    else {
-      // As after a link rewrite, the conflict stays, and each version keeps its author.
-      const past = union(covering([sibling]), marksToRewrite(sibling));
-      const step = { id: [sibling.dot], past, kind: 'relink' } as const;
-      await replaceVersions(ports, { name, siblings }, { ...sibling, value }, step, { kind: 'relinked', field });
-    }
+    if (siblings.length === 1) await ports.write({ ...name, value, contentType: sibling.contentType, context });
+    // As after a link rewrite, the conflict stays, and each version keeps its author.
+    else await rewriteLinks(ports, { name, siblings }, sibling, { value, field });
   }
 }
 
@@ -136,7 +127,7 @@ async function planEdits(
   const versions = new Map<string, readonly TableRow[]>();
   await eachLimit(renames, UNSIZED_KEYS, async ({ key, formerName }) => {
     // The move itself reports a key that cannot be read.
-    const { siblings = [] } = (await unlessRefused(ports.keys.read({ bucket, key }))) ?? {};
+    const { siblings = [] } = (await unlessRefused(ports.read({ bucket, key }))) ?? {};
     const rows = siblings.flatMap((sibling) => rowOf(formerName, sibling) ?? []);
     if (rows.length > 0) versions.set(key, rows);
   });
@@ -181,7 +172,7 @@ async function findNameColumn(
       if (![...candidates].some((column) => differs([row], column))) observe([row]);
       else {
         // Another job may have moved this row, and not yet have edited it.
-        const text = await ports.keys.inTurn({ bucket, key }, () => reader.one({ bucket, key }));
+        const text = await ports.inTurn({ bucket, key }, () => reader.one({ bucket, key }));
         observe(rowsOf(key, text));
       }
     }

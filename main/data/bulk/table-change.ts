@@ -19,7 +19,7 @@ import { t } from '../../shared/messages/errors.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { dotOf, isLive } from '../../base/formats/versions.ts';
 import { splitNonEmptyLines } from '../../base/runtime/data-files.ts';
-import { withCounts } from '../moves/reads.ts';
+import { withCounts } from '../reads/get.ts';
 import { fieldPatches, meetsCondition, parseRecord, parseSoleRecord, withChanges } from '../records/patch.ts';
 import { DELETION } from '../undo/journal.ts';
 import { describeMerge } from '../undo/revert-merge.ts';

@@ -1,16 +1,24 @@
 /** Reverts a job's deletion of one key, which may have held several records. */
 import type { ReadSibling } from '../../../p2p/index.ts';
+import { type Keys, mergesAutomatically } from '../../base/engine/keys.ts';
+import { type Counted, isSameRecord } from '../../base/formats/aligning.ts';
 import { contextOf, covering, isIn, isLive } from '../../base/formats/versions.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { isSameKey } from '../../shared/same-key.ts';
-import { type DeletedContent, mergeLastVersions } from '../moves/deleted/last-versions.ts';
-import { readLastVersions } from '../moves/deleted/deleted-records.ts';
-import { revive } from '../moves/deleted/revive.ts';
-import { hasAnyArrived, type Located, locateVersionRecord, resolveRecordOrigin } from '../moves/identity.ts';
-import { isFollowedIn, type MovePorts } from '../moves/ports.ts';
-import { alignedDeleted, counted, type Counted, isSameRecord } from '../moves/record/counted.ts';
+import {
+  type DeletedContent,
+  mergeLastVersions,
+  readLastVersions,
+  revive,
+  hasAnyArrived,
+  locateVersionRecord,
+  type Located,
+  alignedDeleted,
+  counted,
+  resolveRecordOrigin,
+} from '../moves/index.ts';
 import { hashOfVersion, type UndoJournal } from '../undo/journal.ts';
 import type { JobStep } from './plan.ts';
 
@@ -35,12 +43,12 @@ export async function undeleteVersions(
     ports,
     isResumed,
     journal,
-  }: { readonly ports: MovePorts; readonly isResumed: boolean; readonly journal: Pick<UndoJournal, 'replaced'> },
+  }: { readonly ports: Keys; readonly isResumed: boolean; readonly journal: Pick<UndoJournal, 'replaced'> },
   name: KeyName,
   dots: readonly string[],
   known?: string,
 ): Promise<JobStep> {
-  const history = await ports.keys.history(name);
+  const history = await ports.history(name);
   const versions = await alignedDeleted(ports, name, history);
   const deleted = versions.filter(({ dot }) => dots.includes(dot));
   const isInHistory = deleted.length === dots.length && dots.length > 0;
@@ -78,11 +86,11 @@ export async function undeleteVersions(
 
 /** Versions without a birth or a move have no origin of their own, and join the first record. */
 async function groupByRecord(
-  ports: MovePorts,
+  ports: Keys,
   name: KeyName,
   versions: readonly ReadSibling[],
 ): Promise<readonly (readonly ReadSibling[])[]> {
-  if (versions.length < 2 || !isFollowedIn(ports, name.bucket)) return [versions];
+  if (versions.length < 2 || !mergesAutomatically(ports, name.bucket)) return [versions];
   const groups: Counted[][] = [];
   for (const version of versions.filter(({ past }) => hasAnyArrived(past))) {
     const record = await counted(ports, name, version);
@@ -96,7 +104,7 @@ async function groupByRecord(
 
 /** The record's last content, with the edits that a concurrent deletion covered, and each deleted version that it lacks. */
 async function readLastContent(
-  ports: MovePorts,
+  ports: Keys,
   name: KeyName,
   { origin, at, own }: DeletedRecord,
 ): Promise<DeletedContent> {
@@ -109,7 +117,7 @@ async function readLastContent(
 
 /** The newest version of a record, if any. A key's history also has the versions of other records. */
 async function findNewestRecordVersion(
-  ports: MovePorts,
+  ports: Keys,
   name: KeyName,
   origin: string,
   versions: readonly ReadSibling[],

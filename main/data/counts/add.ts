@@ -18,30 +18,30 @@ import {
 } from '../../../p2p/index.ts';
 import type { CausalContext, Command, ReadOutcome } from '../../../p2p/index.ts';
 import { createWriteId, WRITE_ID_REUSED } from '../../../p2p/write-id.ts';
+import { type Keys, mergesAutomatically } from '../../base/engine/keys.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
+import { alignedRead, type Counted, isSameRecord } from '../../base/formats/aligning.ts';
+import { utf8TextOf } from '../../base/formats/values.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { type Decimal, decimalText, isBlankField, parseDecimal, withMovements } from '../../base/formats/movements.ts';
+import { covering, hashOfParts, isLive } from '../../base/formats/versions.ts';
+import { t } from '../../shared/messages/errors.ts';
 import {
-  alignedRead,
+  movedTo,
   counted,
-  type Counted,
   locateCountedRecord,
-  isSameRecord,
   countedRecordMarks,
   stayAt,
-  utf8TextOf,
-} from '../moves/record/counted.ts';
-import { type Followed, followMoves, needsFollowing } from '../moves/late/follow.ts';
-import { covering, hashOfParts, isLive } from '../../base/formats/versions.ts';
-import { isFollowedIn, type MovePorts, stillArriving } from '../moves/ports.ts';
-import { movedTo } from '../moves/identity.ts';
-import { t } from '../../shared/messages/errors.ts';
+  type Followed,
+  followMoves,
+  stillArriving,
+} from '../moves/index.ts';
 import { type Attempt, attemptsIn, type Change, netMovements, writeEntry } from './ledger.ts';
 import { type LinePorts, reserveMovement } from './lines.ts';
 import { fieldsOfText } from '../../shared/fields/resolved-record.ts';
 
-export interface CountPorts extends MovePorts, LinePorts {
+export interface CountPorts extends Keys, LinePorts {
   readonly self: string;
 }
 
@@ -82,15 +82,15 @@ export async function prepareAddition(
   if (wanted.length === 0) return putOf(name, target, []);
 
   const key = entryKeyOf(target, writeId);
-  const reading = ports.keys.read({ bucket: COUNTS_BUCKET, key });
+  const reading = ports.read({ bucket: COUNTS_BUCKET, key });
   // A joining device may reach no owner. If it misses an earlier attempt, `settleEntry` cancels the duplicate.
-  const entry = await (isFollowedIn(ports, name.bucket) ? unlessUnreachable(reading) : reading);
+  const entry = await (mergesAutomatically(ports, name.bucket) ? unlessUnreachable(reading) : reading);
   const attempts = entry === undefined ? [] : attemptsIn(entry).attempts;
   const [earlier] = attempts;
   if (earlier !== undefined) {
     const asked = wanted.map(({ field, amount }) => ({ field, amount: decimalText(amount) }));
     if (summaryOf(earlier.changes) !== summaryOf(asked)) throw new ApiError('BAD_REQUEST', WRITE_ID_REUSED);
-    return putOf(name, target, isFollowedIn(ports, name.bucket) ? attempts : [earlier]);
+    return putOf(name, target, mergesAutomatically(ports, name.bucket) ? attempts : [earlier]);
   }
   const changes: Change[] = [];
   for (const addition of wanted) {
@@ -103,15 +103,10 @@ export async function prepareAddition(
 }
 
 /** Whether a version in `read` includes the addition with this write id. */
-export async function hasAddition(
-  ports: MovePorts,
-  name: KeyName,
-  read: ReadOutcome,
-  writeId: string,
-): Promise<boolean> {
+export async function hasAddition(ports: Keys, name: KeyName, read: ReadOutcome, writeId: string): Promise<boolean> {
   for (const version of read.siblings.filter(isLive)) {
     const record = await counted(ports, name, version);
-    const { attempts } = attemptsIn(await ports.keys.read({ bucket: COUNTS_BUCKET, key: entryKeyOf(record, writeId) }));
+    const { attempts } = attemptsIn(await ports.read({ bucket: COUNTS_BUCKET, key: entryKeyOf(record, writeId) }));
     if (attempts.some((one) => difference(netMovements([one]), record.movements).upper.size === 0)) return true;
   }
   return false;
@@ -122,12 +117,12 @@ function entryKeyOf({ origins }: Counted, writeId: string): string {
 }
 
 /** Resolves a conflict in the ledger: cancels the later attempts in the record, and then joins the entries. */
-export async function settleEntry(ports: MovePorts, key: string, entry: ReadOutcome): Promise<Followed> {
+export async function settleEntry(ports: Keys, key: string, entry: ReadOutcome): Promise<Followed> {
   const { attempts, isWhole } = attemptsIn(entry);
   if (!isWhole) return { state: 'several-notes', read: entry };
   const [first] = attempts;
   // Where members do not add siblings up, each attempt is a sibling, and a user keeps one of them.
-  if (first !== undefined && attempts.length > 1 && isFollowedIn(ports, first.name.bucket)) {
+  if (first !== undefined && attempts.length > 1 && mergesAutomatically(ports, first.name.bucket)) {
     const [origin = ''] = key.split('/');
     const home = await locateCountedRecord(ports, first, origin);
     if (home === 'waiting') return { state: 'waiting', read: entry };
@@ -135,7 +130,7 @@ export async function settleEntry(ports: MovePorts, key: string, entry: ReadOutc
       const target = await findMovementTarget(ports, home.name, home.read, origin);
       const same = attempts.filter(({ changes }) => summaryOf(changes) === summaryOf(first.changes));
       if (difference(netMovements(same), target.movements).upper.size > 0)
-        await ports.keys.write(putOf(home.name, target, same));
+        await ports.write(putOf(home.name, target, same));
     }
   }
   await writeEntry(ports, key, attempts, entry.context);
@@ -147,14 +142,9 @@ export async function settleEntry(ports: MovePorts, key: string, entry: ReadOutc
  * movement, and readers see it in all of them. Taking turns would leave each context a gap for each change of the other.
  * @param origin Selects the record, if the key has several.
  */
-async function findMovementTarget(
-  ports: MovePorts,
-  name: KeyName,
-  first: ReadOutcome,
-  origin?: string,
-): Promise<Target> {
+async function findMovementTarget(ports: Keys, name: KeyName, first: ReadOutcome, origin?: string): Promise<Target> {
   const read = await settledRead(ports, name, first);
-  const { siblings, sum } = await alignedRead(ports, name, read);
+  const { siblings, sum } = await alignedRead(read, counted.bind(undefined, ports, name));
   const records = siblings.filter(
     ({ version, origins }) => isLive(version) && (origin === undefined || origins.includes(origin)),
   );
@@ -180,10 +170,9 @@ async function findMovementTarget(
 }
 
 /** Lets late edits follow their record first. @throws ApiError unless a record remains that can be added to. */
-async function settledRead(ports: MovePorts, name: KeyName, first: ReadOutcome): Promise<ReadOutcome> {
-  const isMerged = isFollowedIn(ports, name.bucket);
-  const { state, read } =
-    isMerged && needsFollowing(first) ? await followMoves(ports, name, first) : { state: 'one-note', read: first };
+async function settledRead(ports: Keys, name: KeyName, first: ReadOutcome): Promise<ReadOutcome> {
+  const isMerged = mergesAutomatically(ports, name.bucket);
+  const { state, read } = isMerged ? await followMoves(ports, name, first) : { state: 'one-note', read: first };
   const live = read.siblings.filter(isLive);
   const to = await movedTo(ports, name, read);
   if (read.siblings.length === 0 && read.away !== undefined)

@@ -19,11 +19,10 @@ import { workerRankOf } from '../../base/engine/turns.ts';
 import { isReader } from '../../base/engine/access.ts';
 import { openKeys } from '../../base/engine/keys.ts';
 import { hasMovements, movementsOf, parseDecimal, SCALE_MAX } from '../../base/formats/movements.ts';
-import { counted } from '../moves/record/counted.ts';
-import { movePortsOf } from '../moves/ports.ts';
 import { isLive } from '../../base/formats/versions.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { repeat } from '../../base/runtime/work-queue.ts';
+import { counted } from '../moves/index.ts';
 import { type Addition, type CountPorts, prepareAddition, type RecordPut } from './add.ts';
 import { attemptsIn } from './ledger.ts';
 import { DAY_MS } from '../../shared/time-of-day.ts';
@@ -76,7 +75,7 @@ export class Counts {
   async movements(name: KeyName, limit: number): Promise<readonly MovementInfo[]> {
     const { engine } = this.#init;
     const ports = this.#ports();
-    const { siblings } = await ports.keys.read(name);
+    const { siblings } = await ports.read(name);
     const values = siblings.filter(isLive);
     if (values.length === 0) throw new ApiError('NOT_FOUND', t.phrase('noSuchRecord'));
     // This answer needs no move log, which a joining device may be unable to read.
@@ -118,7 +117,7 @@ export class Counts {
   }
 
   async #expireAmong(rows: readonly IndexEntry[]): Promise<void> {
-    const { keys } = this.#ports();
+    const keys = this.#ports();
     const nowMs = this.#init.engine.earliestMs();
     for (const [rank, { key, writtenAt }] of rows.toSorted((a, b) => b.writtenAt - a.writtenAt).entries()) {
       if (nowMs - writtenAt < (rank < SHOWN_ENTRIES ? SHOWN_DAYS : RETRY_DAYS) * DAY_MS) continue;
@@ -143,7 +142,7 @@ export class Counts {
 
   #ports(engine = this.#init.engine): CountPorts {
     const { store, self } = this.#init;
-    return { ...movePortsOf(openKeys(engine)), store, self, random: randomUUID };
+    return { ...openKeys(engine), store, self, random: randomUUID };
   }
 }
 

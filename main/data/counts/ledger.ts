@@ -11,10 +11,10 @@ import * as v from 'valibot';
 import { COUNTS_BUCKET } from '../../../p2p/index.ts';
 import type { ReadOutcome } from '../../../p2p/index.ts';
 import { createWriteId } from '../../../p2p/write-id.ts';
+import type { Keys } from '../../base/engine/keys.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { inverseOf, isLine, type Movement, type Movements, movementsOf } from '../../base/formats/movements.ts';
 import { hashOfParts } from '../../base/formats/versions.ts';
-import type { MovePorts } from '../moves/ports.ts';
 
 export interface Change extends Movement {
   readonly field: string;
@@ -91,12 +91,7 @@ export function netMovements(attempts: readonly Attempt[]): Movements {
 }
 
 /** Replaces the siblings that `token` covers by one entry. */
-export async function writeEntry(
-  { keys }: MovePorts,
-  key: string,
-  attempts: readonly Attempt[],
-  token: string,
-): Promise<void> {
+export async function writeEntry(keys: Keys, key: string, attempts: readonly Attempt[], token: string): Promise<void> {
   const text = JSON.stringify({ version: FORMAT, attempts });
   await keys.write({
     bucket: COUNTS_BUCKET,

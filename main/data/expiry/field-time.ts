@@ -1,11 +1,11 @@
 /** Reads the time of expiry from a record's field. Every device must find the same time, in any time zone. */
 import type { ReadSibling } from '../../../p2p/index.ts';
+import { isRestoredAfterExpiry } from '../../base/formats/expiries.ts';
+import { utf8TextOf } from '../../base/formats/values.ts';
+import type { Content } from '../../base/formats/versions.ts';
 import { isJsonType } from '../../shared/type-essence.ts';
 import { parseJson } from '../../base/formats/parse.ts';
 import { parseTimestamp } from '../../base/formats/timestamp.ts';
-import { utf8TextOf } from '../moves/record/counted.ts';
-import { isRestoredAfterExpiry } from '../moves/deleted/expired.ts';
-import type { Content } from '../moves/moving/writes.ts';
 import type { FieldRule } from './rules.ts';
 
 /** September 2001. An earlier time is more likely a duration, a price or a placeholder for "never", such as year 1. */

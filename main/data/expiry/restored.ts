@@ -1,14 +1,13 @@
 /** Keeps the records that are brought back after their time, and lets an undo find those that expired after its job. */
 import { type Command, EMPTY_CONTEXT, isExpiry, type Outcome, type ReadSibling, union } from '../../../p2p/index.ts';
 import { writeKind } from '../../../p2p/write-id.ts';
+import type { Keys } from '../../base/engine/keys.ts';
+import { allExpiredBy, keptMarks } from '../../base/formats/expiries.ts';
 import type { KeyName } from '../../contract/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { unlessRefused } from '../../base/engine/outcomes.ts';
-import type { MovePorts } from '../moves/ports.ts';
-import { isIn, isLive } from '../../base/formats/versions.ts';
-import { type Content } from '../moves/moving/writes.ts';
+import { type Content, isIn, isLive } from '../../base/formats/versions.ts';
 import { timeIn } from './field-time.ts';
-import { allExpiredBy, keptMarks } from '../moves/deleted/expired.ts';
 import { mayHaveRules, readRule } from './rules.ts';
 
 /** Marks each undelete and restore of a record whose time has passed. Other writes pass unchanged. */
@@ -31,7 +30,7 @@ export async function timeUnderRule(engine: Engine, bucket: string, content: Con
 
 /** The key's last values, newest first, if `siblings` show that only a rule has deleted it. */
 export async function expiredVersions(
-  { keys }: MovePorts,
+  keys: Keys,
   name: KeyName,
   siblings: readonly ReadSibling[],
 ): Promise<readonly ReadSibling[]> {

@@ -6,6 +6,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import * as v from 'valibot';
 import { asLastChanged, EXPIRED_TYPE, type IndexEntry, type Store } from '../../../p2p/index.ts';
+import { createExpiryId, expiredMarks, hashOfDots } from '../../base/formats/expiries.ts';
 import type { ExpiryCounts, ExpiryPause } from '../../contract/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { groupsOf } from '../../base/engine/groups.ts';
@@ -20,11 +21,9 @@ import { isFile } from '../../shared/content-type.ts';
 import { essenceOf, isJsonType } from '../../shared/type-essence.ts';
 import { readSchema } from '../columns/schemas.ts';
 import type { Links } from '../links/links.ts';
-import { createExpiryId, expiredMarks, hashOfDots, mergeExpired } from '../moves/deleted/expired.ts';
-import { covering, hashOfParts, isLive } from '../../base/formats/versions.ts';
+import { covering, hashOfParts, isDeparture, isLive } from '../../base/formats/versions.ts';
 import { hasTrait } from '../../shared/fields/column-types.ts';
-import { isDeparture } from '../moves/moving/writes.ts';
-import { movePortsOf } from '../moves/ports.ts';
+import { recoverChanges } from '../moves/index.ts';
 import { confirmedTime, type Interval } from './confirmed-time.ts';
 import { type Flaw, flawIn, FLAWS, latestExpiryMs } from './field-time.ts';
 import { type FieldRule, readRule, type Rule } from './rules.ts';
@@ -296,7 +295,7 @@ export class Scan {
     if (read === undefined) this.counts.complete = false;
     // A value that has overruled an expiry first gets the changes of the expired version.
     if (read?.expiries !== undefined && this.#options.dryRun !== true) {
-      await unlessUnreachable(mergeExpired(movePortsOf(openKeys(this.#ports.engine)), { bucket: this.#bucket, key }));
+      await recoverChanges(this.#ports.engine, { bucket: this.#bucket, key }, read);
       return undefined;
     }
     if (read?.siblings.length !== siblings) return undefined;

@@ -27,7 +27,7 @@ import {
 } from '../../base/formats/schemas.ts';
 import type { CausalContext } from '../../../p2p/index.ts';
 import { setNewest } from '../../../p2p/maps.ts';
-import { readHistoryAcrossMoves } from '../moves/reads.ts';
+import { readHistoryAcrossMoves } from '../reads/history.ts';
 import type { FileLinks } from './file-links.ts';
 import type { Files } from './files.ts';
 import { checkFileSize } from './uploads.ts';

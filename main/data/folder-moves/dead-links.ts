@@ -4,6 +4,7 @@
  */
 import { KEY_BYTES_MAX } from '../../../p2p/bounds.ts';
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
+import { type Keys, mergesAutomatically } from '../../base/engine/keys.ts';
 import type { KeyName, WrittenTarget } from '../../contract/index.ts';
 import { groupBy } from '../../shared/group-by.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
@@ -14,7 +15,6 @@ import { isSameKey, keyId } from '../../shared/same-key.ts';
 import { isWhole, type Links } from '../links/links.ts';
 import { loadLineage } from '../moves/record/lineage.ts';
 import { covering, isLive } from '../../base/formats/versions.ts';
-import { isFollowedIn, type MovePorts } from '../moves/ports.ts';
 import { findMove, movedTo } from '../moves/lookup/trail.ts';
 import type { Search } from '../search/search.ts';
 import { notesLinkingTo } from '../links/relink-moved.ts';
@@ -22,7 +22,7 @@ import { relink } from '../links/relink.ts';
 import type { Routes } from './routes.ts';
 
 export interface LinkPorts {
-  readonly ports: MovePorts;
+  readonly ports: Keys;
   readonly routes: Routes;
   readonly links: Pick<Links, 'planRelink' | 'resolve' | 'scan'>;
   readonly search: Pick<Search, 'linkIndex'>;
@@ -47,7 +47,7 @@ export async function repairDeadLinks(
   const moves = new Map<string, Move>();
   const targets: KeyName[] = [];
   let isComplete = true;
-  const merging = distinctNames(notes).filter(({ bucket }) => isFollowedIn(ports, bucket));
+  const merging = distinctNames(notes).filter(({ bucket }) => mergesAutomatically(ports, bucket));
   await eachLimit(merging, UNSIZED_KEYS, async (note) => {
     const { links, former, isProven } = await findDeadLinks(init, note, editedAt);
     isComplete &&= isProven;
@@ -59,11 +59,11 @@ export async function repairDeadLinks(
   await eachLimit(distinctNames(targets), UNSIZED_KEYS, async (from) => {
     if (editedAt === undefined && routes.rulesAt(from).length === 0) return;
     if (Buffer.byteLength(from.key) > KEY_BYTES_MAX) return;
-    const read = await ports.keys.read(from);
+    const read = await ports.read(from);
     // Once the deletion at the old key is collected, only the entries tell where the key went.
     const to = read.siblings.length === 0 ? routes.ofKey(from, {}).to : await movedTo(ports, from, read);
     if (to === undefined || isSameKey(from, to) || Buffer.byteLength(to.key) > KEY_BYTES_MAX) return;
-    if ((await ports.keys.read(to)).siblings.some(isLive)) moves.set(keyId(from), { from, to });
+    if ((await ports.read(to)).siblings.some(isLive)) moves.set(keyId(from), { from, to });
   });
   for (const { rewrites, ...note } of await notesLinkingTo(init, [...moves.values()])) {
     const links = dead.get(keyId(note)) ?? [];
@@ -83,7 +83,7 @@ async function findDeadLinks(
   note: KeyName,
   editedAt: KeyName | undefined,
 ): Promise<{ readonly links: readonly WrittenTarget[]; readonly former?: KeyName; readonly isProven: boolean }> {
-  const read = await ports.keys.read(note);
+  const read = await ports.read(note);
   const values = read.siblings.flatMap(({ value, contentType }) => (value ? { bytes: value, contentType } : []));
   const targets = (await links.scan(note.bucket, values)).links;
   if (targets.length === 0) return { links: [], isProven: true };

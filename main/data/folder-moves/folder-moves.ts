@@ -2,7 +2,7 @@
 import { type CausalContext, EMPTY_CONTEXT, union } from '../../../p2p/index.ts';
 import { readKeysInGroups } from '../../base/engine/every-key.ts';
 import { unlessRefused } from '../../base/engine/outcomes.ts';
-import { openKeys } from '../../base/engine/keys.ts';
+import { mergesAutomatically, openKeys } from '../../base/engine/keys.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { WorkQueue } from '../../base/runtime/work-queue.ts';
 import type { KeyName, MoveItem } from '../../contract/index.ts';
@@ -12,7 +12,6 @@ import { isSameKey } from '../../shared/same-key.ts';
 import { hasNoLiveKeys, isKnownEmpty } from '../columns/contents.ts';
 import { covering, hashOfParts, isLive } from '../../base/formats/versions.ts';
 import { numberedMark } from '../moves/record/marks.ts';
-import { isFollowedIn } from '../moves/ports.ts';
 import { FolderDeletions } from './deletions.ts';
 import { Entries, type EntriesInit, type FolderMove } from './entries.ts';
 import { asContext, CARRIED, decodeFolderMoveMarks } from './marks.ts';
@@ -77,7 +76,7 @@ export class FolderMoves {
     const seen = this.routes.latest(await this.#runningRivals(steps, undoes));
     const moves: FolderMove[] = [];
     for (const { from, to } of folders) {
-      const forwards = isFollowedIn(engine, from.bucket);
+      const forwards = mergesAutomatically(engine, from.bucket);
       moves.push({
         from,
         to,

@@ -11,6 +11,7 @@ import { inBatches } from '../../base/engine/batches.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { listPages } from '../../base/engine/every-key.ts';
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
+import { type Keys, mergesAutomatically } from '../../base/engine/keys.ts';
 import { workerRankOf } from '../../base/engine/turns.ts';
 import { MOVED_TYPE } from '../../base/formats/values.ts';
 import { savedRows, type SavedRows, savedValueOrUndefined } from '../../base/runtime/saved.ts';
@@ -30,15 +31,14 @@ import { applySchemaSteps, planCarry, unlessSchemaRefused } from '../columns/car
 import { isKnownEmpty } from '../columns/contents.ts';
 import { forwardColumns, readTakenColumns, reclaimColumns } from '../columns/late-columns.ts';
 import { updateIdsAt } from '../ids/ids.ts';
+import { wasFiled } from '../moves/lookup/earlier.ts';
+import type { MovingKeys } from '../moves/moving-keys.ts';
 import { ownFolderMarks } from '../moves/record/folder-marks.ts';
 import { followMoves } from '../moves/late/follow.ts';
-import { contextOf, covering, hashOfParts, hashOfKey, isLive } from '../../base/formats/versions.ts';
-import { wasFiled } from '../moves/identity.ts';
+import { contextOf, covering, hashOfKey, hashOfParts, isDeparture, isLive } from '../../base/formats/versions.ts';
 import { moveKey } from '../moves/moving/move-key.ts';
-import { isFollowedIn, type MovePorts } from '../moves/ports.ts';
 import { resolveRecordOrigin } from '../moves/record/origin.ts';
 import { unusedKey } from '../moves/moving/unused-key.ts';
-import { isDeparture } from '../moves/moving/writes.ts';
 import { notesLinkingTo, relinkMoved } from '../links/relink-moved.ts';
 import { type LinkPorts, repairDeadLinks } from './dead-links.ts';
 import type { KnownMoves } from './folder-moves.ts';
@@ -48,7 +48,7 @@ import { replaceVersions } from '../moves/proofs/replace.ts';
 
 export interface ForwarderInit extends Pick<LinkPorts, 'links' | 'search'> {
   readonly engine: Engine;
-  readonly portsOf: (engine: Engine) => MovePorts;
+  readonly portsOf: (engine: Engine) => MovingKeys;
   readonly store: Pick<Store, 'meta' | 'commit'>;
   readonly moves: KnownMoves;
   readonly level: Pick<TeamLevel, 'earlyWriters'>;
@@ -65,7 +65,7 @@ const REFUSED = ['BAD_REQUEST', 'NOT_FOUND', 'HAS_SIBLINGS'] as const;
 export class Forwarder {
   readonly #scope: Scope;
   readonly #init: ForwarderInit;
-  readonly #ports: MovePorts;
+  readonly #keys: Keys;
   readonly #sweeps: WorkQueue<KeyName>;
   /** The keys that were written in a bucket whose move has ended. Writes there have no marks that tell late ones. */
   readonly #stranded: WorkQueue<KeyName>;
@@ -79,7 +79,7 @@ export class Forwarder {
   private constructor(scope: Scope, init: ForwarderInit) {
     this.#scope = scope;
     this.#init = init;
-    this.#ports = init.portsOf(inBatches(init.engine));
+    this.#keys = init.portsOf(inBatches(init.engine));
     this.#rows = savedRows(init.store, 'folder-sweep/1/', { schema: v.string() });
     this.#sweeps = new WorkQueue(scope, {
       idOf: hashOfKey,
@@ -232,9 +232,9 @@ export class Forwarder {
   /** Returns `undefined` if the key stays. */
   async #forwardKey(from: KeyName, mayNumber: boolean): Promise<KeyName | 'waiting' | undefined> {
     const { engine, moves, level } = this.#init;
-    const ports = this.#ports;
-    if (!isFollowedIn(ports, from.bucket) || moves.routes.rulesAt(from).length === 0) return undefined;
-    const { state, read } = await followMoves(ports, from, await ports.keys.read(from));
+    const ports = this.#keys;
+    if (!mergesAutomatically(ports, from.bucket) || moves.routes.rulesAt(from).length === 0) return undefined;
+    const { state, read } = await followMoves(ports, from, await ports.read(from));
     if (state === 'waiting') return state;
     const live = read.siblings.filter(isLive);
     const { to: wanted, marks, rules } = await this.#resolveRoute(from, read.siblings);
@@ -245,10 +245,10 @@ export class Forwarder {
     const unmarked = live.find(({ writtenBy }) => early.includes(writtenBy));
     if (unmarked !== undefined) return this.#pin(from, read.siblings, unmarked).then(() => undefined);
     // A move onto a deleted record would take that record's row in the Trash.
-    if (!mayNumber && !(await ports.keys.read(wanted)).siblings.every(isDeparture))
+    if (!mayNumber && !(await ports.read(wanted)).siblings.every(isDeparture))
       throw new ApiError('KEY_EXISTS', t.phrase('moveTargetTaken'));
     const to = mayNumber ? await this.#freeKey(from, live, wanted) : wanted;
-    await ports.keys.inTurn([from, to], () => moveKey(ports, from, to, { folder, marks: asContext(marks) }));
+    await ports.inTurn([from, to], () => moveKey(ports, from, to, { folder, marks: asContext(marks) }));
     // After a failure, `IdUpdater` makes the update.
     await updateIdsAt(engine, [to, from]).catch(() => undefined);
     return to;
@@ -258,14 +258,12 @@ export class Forwarder {
     const { routes } = this.#init.moves;
     // `#pin` cannot give a record a mark that its key already has.
     const mayPin = this.#init.level.earlyWriters().length > 0;
-    const marks = decodeFolderMoveMarks(
-      mayPin ? covering(siblings) : await ownFolderMarks(this.#ports, name, siblings),
-    );
+    const marks = decodeFolderMoveMarks(mayPin ? covering(siblings) : await ownFolderMarks(this.#keys, name, siblings));
     const route = routes.ofKey(name, marks);
     const undone = route.rules[0]?.undoes;
     if (undone === undefined || marks[undone] !== CARRIED) return route;
     // A record inherits the marks of the earlier records at its key, but an undo takes back only what its job carried.
-    for (const { past } of siblings.filter(isLive)) if (!(await wasFiled(this.#ports, name, past))) return route;
+    for (const { past } of siblings.filter(isLive)) if (!(await wasFiled(this.#keys, name, past))) return route;
     return routes.ofKey(name, { ...marks, [undone]: KNOWN });
   }
 
@@ -273,12 +271,12 @@ export class Forwarder {
   #pin(name: KeyName, siblings: readonly ReadSibling[], version: ReadSibling): Promise<unknown> {
     const past = union(covering([version]), asContext(this.#init.moves.routes.marksAt(name)));
     const step = { id: ['pin', version.dot], past, kind: 'relink' } as const;
-    return replaceVersions(this.#ports, { name, siblings }, version, step, { kind: 'same' });
+    return replaceVersions(this.#keys, { name, siblings }, version, step, { kind: 'same' });
   }
 
   /** A key that has a copy of the same record counts as free. The move there then fails until the copies are joined. */
   async #freeKey(from: KeyName, live: readonly ReadSibling[], wanted: KeyName): Promise<KeyName> {
-    const ports = this.#ports;
+    const ports = this.#keys;
     const originsAt = (name: KeyName, siblings: readonly ReadSibling[]) =>
       Promise.all(siblings.filter((one) => !isDeparture(one)).map((one) => resolveRecordOrigin(ports, name, one)));
     const own = await originsAt(from, live);
@@ -296,7 +294,7 @@ export class Forwarder {
     const { engine, moves } = this.#init;
     const isVacated = await isKnownEmpty(engine, place.bucket);
     const marks = {
-      ...decodeFolderMoveMarks(contextOf(await this.#ports.keys.read({ bucket: COLUMNS_BUCKET, key: place.bucket }))),
+      ...decodeFolderMoveMarks(contextOf(await this.#keys.read({ bucket: COLUMNS_BUCKET, key: place.bucket }))),
     };
     // The columns of a bucket that a losing rename has made came with that rename.
     for (const { loser } of moves.routes.rulesAt(place))
@@ -322,7 +320,7 @@ export class Forwarder {
 
   #linkPorts(): LinkPorts {
     const { links, search, moves } = this.#init;
-    return { links, search, ports: this.#ports, routes: moves.routes };
+    return { links, search, ports: this.#keys, routes: moves.routes };
   }
 }
 

@@ -2,6 +2,7 @@
 import { contextOfToken, covers, isInternalBucket, type ReadOutcome } from '../../../p2p/index.ts';
 import { isReader } from '../../base/engine/access.ts';
 import type { Engine } from '../../base/engine/engine.ts';
+import { mergesAutomatically, type Keys } from '../../base/engine/keys.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { WorkQueue } from '../../base/runtime/work-queue.ts';
 import type { KeyName } from '../../contract/index.ts';
@@ -10,10 +11,9 @@ import { isSameKey, keyId } from '../../shared/same-key.ts';
 import { applySchemaSteps, planMissingColumns, unlessSchemaRefused } from '../columns/carry.ts';
 import { reclaimColumns } from '../columns/late-columns.ts';
 import { homeAfter, loadLineage } from '../moves/record/lineage.ts';
-import { contextOf, dotOf, isLive } from '../../base/formats/versions.ts';
-import { carriedMark, departuresIn, hasMark, logOf } from '../moves/record/marks.ts';
+import { contextOf, dotOf, hasMark, isLive } from '../../base/formats/versions.ts';
+import { carriedMark, departuresIn, logOf } from '../moves/record/marks.ts';
 import { readMoves } from '../moves/record/move-log.ts';
-import { isFollowedIn, type MovePorts } from '../moves/ports.ts';
 import { movedTo } from '../moves/lookup/trail.ts';
 import { type LinkPorts, repairDeadLinks } from './dead-links.ts';
 import type { KnownMoves } from './folder-moves.ts';
@@ -37,7 +37,7 @@ export function completeLateEdits(scope: Scope, init: LateEditsInit): void {
     failure: 'Columns or links could not follow an edit; it is tried again.',
     async run(from) {
       if (isReader(engine)) return 'done';
-      const read = await ports.keys.read(from);
+      const read = await ports.read(from);
       const homes = await homesOfLateEdits(ports, from, read);
       if (homes === 'waiting') return 'retry';
       let areLinksChecked = true;
@@ -57,7 +57,7 @@ export function completeLateEdits(scope: Scope, init: LateEditsInit): void {
   // A late edit conflicts with the deletion at its old key.
   scope.onStop(
     engine.onConflict(({ bucket, key }) => {
-      if (!isInternalBucket(bucket) && isFollowedIn(ports, bucket)) queue.add({ bucket, key });
+      if (!isInternalBucket(bucket) && mergesAutomatically(ports, bucket)) queue.add({ bucket, key });
     }),
   );
   // An expired edit follows its record too, but two deletions are no conflict.
@@ -65,7 +65,7 @@ export function completeLateEdits(scope: Scope, init: LateEditsInit): void {
     engine.onNotice((notice) => {
       if (!('context' in notice) || notice.kind !== 'delete' || notice.isMove === true) return;
       const { bucket, key } = notice;
-      if (isFollowedIn(ports, bucket) && departuresIn(contextOfToken(bucket, key, notice.context())).length > 0)
+      if (mergesAutomatically(ports, bucket) && departuresIn(contextOfToken(bucket, key, notice.context())).length > 0)
         queue.add({ bucket, key });
     }),
   );
@@ -73,7 +73,7 @@ export function completeLateEdits(scope: Scope, init: LateEditsInit): void {
 
 /** The present keys of the records that have received late edits from a key. */
 async function homesOfLateEdits(
-  ports: MovePorts,
+  ports: Keys,
   from: KeyName,
   read: ReadOutcome,
 ): Promise<readonly KeyName[] | 'waiting'> {
@@ -81,7 +81,7 @@ async function homesOfLateEdits(
   if (to !== undefined && read.siblings.some(isLive)) return 'waiting';
   if (departuresIn(contextOf(read)).length === 0) return [];
   // The edit may belong to any record that has left the key.
-  const { versions } = await ports.keys.history(from);
+  const { versions } = await ports.history(from);
   const lineage = await loadLineage(ports, from, read, versions);
   if (read.siblings.some((one) => isLive(one) && lineage.departureOf(one) !== undefined)) return 'waiting';
   const homes = to === undefined ? [] : [to];

@@ -3,8 +3,8 @@ import { COLUMNS_BUCKET, contextOfToken, covers, EMPTY_CONTEXT, union, withoutMa
 import type { CausalContext, KeyCommand, Outcome } from '../../../p2p/index.ts';
 import { writeTraits } from '../../../p2p/write-id.ts';
 import { declaresAnything } from '../columns/late-columns.ts';
-import { dotOf, isLive } from '../../base/formats/versions.ts';
-import { arrivalsIn, hasMark, hasOpenDeletion, numberedMark } from '../moves/record/marks.ts';
+import { dotOf, hasMark, isLive } from '../../base/formats/versions.ts';
+import { arrivalsIn, hasOpenDeletion, numberedMark } from '../moves/record/marks.ts';
 import { asContext, CARRIED, decodeFolderMoveMarks } from './marks.ts';
 import type { Routes } from './routes.ts';
 import type { EngineStep, KeyEngine } from '../../base/engine/steps.ts';

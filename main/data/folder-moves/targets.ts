@@ -2,12 +2,12 @@
 import { contextOfToken } from '../../../p2p/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { unlessRefused } from '../../base/engine/outcomes.ts';
-import { openKeys } from '../../base/engine/keys.ts';
+import { mergesAutomatically, openKeys } from '../../base/engine/keys.ts';
+import { hasMark } from '../../base/formats/versions.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import { homeAfter, loadLineage } from '../moves/record/lineage.ts';
-import { departureMark, hasMark } from '../moves/record/marks.ts';
-import { isFollowedIn, movePortsOf } from '../moves/ports.ts';
+import { departureMark } from '../moves/record/marks.ts';
 import { putCreatesRecord } from './marking.ts';
 import type { Routes } from './routes.ts';
 
@@ -22,16 +22,16 @@ export async function forwardingTargets(
   { context, writeId, ...name }: Write,
 ): Promise<readonly KeyName[]> {
   // An offline write must not wait for the quorum of these reads.
-  const ports = movePortsOf(openKeys(engine, { reads: 'first-reply' }));
+  const keys = openKeys(engine, { reads: 'first-reply' });
   const seen = contextOfToken(name.bucket, name.key, context);
   const to = routes.destinationOf(name, seen);
   const targets = isSameKey(to, name) || (await putCreatesRecord(engine, { ...name, writeId }, seen)) ? [] : [to];
-  if (context === '' || !isFollowedIn(ports, name.bucket)) return targets;
+  if (context === '' || !mergesAutomatically(keys, name.bucket)) return targets;
   // If the read is refused, the write's own outcome tells the caller why.
-  const read = await unlessRefused(ports.keys.read(name));
-  const lineage = read && (await loadLineage(ports, name, read));
+  const read = await unlessRefused(keys.read(name));
+  const lineage = read && (await loadLineage(keys, name, read));
   for (const move of lineage?.moves ?? [])
     if (!hasMark(seen, departureMark(move)) && lineage?.hasTaken(move, seen) === true)
-      targets.push((await homeAfter(ports, move))?.name ?? move.to);
+      targets.push((await homeAfter(keys, move))?.name ?? move.to);
   return targets;
 }

@@ -1,9 +1,6 @@
 /** Calls that read earlier versions and restore a bucket to an earlier time. */
 import * as v from 'valibot';
 import { writeKind } from '../../../p2p/write-id.ts';
-import { historyWithin } from '../moves/hidden.ts';
-import { readHistoryAcrossMoves } from '../moves/reads.ts';
-import type { MovePorts } from '../moves/ports.ts';
 import type { UndeletedKey } from '../../contract/index.ts';
 import type { Forwarder } from '../folder-moves/forwarder.ts';
 import { isSameKey } from '../../shared/same-key.ts';
@@ -31,6 +28,9 @@ import {
 } from '../../base/formats/schemas.ts';
 import { parseTimestamp } from '../../base/formats/timestamp.ts';
 import type { Jobs } from '../../base/runtime/jobs.ts';
+import type { MovingKeys } from '../moves/index.ts';
+import { readHistoryAcrossMoves } from '../reads/history.ts';
+import { historyWithin } from '../reads/within-grant.ts';
 import type { RestoreRequest, Restores } from './restore.ts';
 import type { WriteHost } from '../files/calls.ts';
 import type { LinksHost } from '../links/calls.ts';
@@ -42,7 +42,7 @@ export interface RestoresHost {
   readonly session: {
     readonly restores: Restores;
     readonly jobs: Pick<Jobs, 'use'>;
-    readonly moves: MovePorts;
+    readonly moves: MovingKeys;
     readonly forwarder: Pick<Forwarder, 'follow'>;
   };
 }
@@ -80,7 +80,7 @@ async function inTheirFolders(
   return Promise.all(
     undeleted.map(async (one, at) => {
       const name = names[at] ?? one;
-      const { siblings, context } = await session.moves.keys.read(name);
+      const { siblings, context } = await session.moves.read(name);
       const isRewritten = !isSameKey(name, one) || siblings.every((sibling) => writeKind(sibling) === 'relink');
       return isRewritten ? { ...one, ...name, context } : one;
     }),

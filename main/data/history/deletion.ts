@@ -5,22 +5,28 @@ import { createWriteId } from '../../../p2p/write-id.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { Api, KeyName, Params, ReadResult, Result, Sibling, UndeletedKey } from '../../contract/index.ts';
 import type { Links } from '../links/links.ts';
-import { listParents, locateVersionRecord, resolveRecordOrigin } from '../moves/identity.ts';
-import { alignedDeleted } from '../moves/record/counted.ts';
-import { readLastVersions, type Remains, replacedAt } from '../moves/deleted/deleted-records.ts';
 import { hashOfParts } from '../../base/formats/versions.ts';
-import { isFollowedIn, type MovePorts, movePortsOf } from '../moves/ports.ts';
 import { expiredVersions } from '../expiry/restored.ts';
-import { revive } from '../moves/deleted/revive.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { toHistoryResult, whoIn } from '../../base/engine/outcomes.ts';
-import { openKeys } from '../../base/engine/keys.ts';
+import { type Keys, mergesAutomatically, openKeys } from '../../base/engine/keys.ts';
 import { encodeValue } from '../../base/formats/values.ts';
 import { isFile } from '../../shared/content-type.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { readHistory, readKey } from '../../shared/reads.ts';
 import { isSameKey } from '../../shared/same-key.ts';
-import { type DeletedContent, mergeLastVersions } from '../moves/deleted/last-versions.ts';
+import {
+  locateVersionRecord,
+  alignedDeleted,
+  readLastVersions,
+  type Remains,
+  replacedAt,
+  revive,
+  type DeletedContent,
+  mergeLastVersions,
+  resolveRecordOrigin,
+} from '../moves/index.ts';
+import { listParents } from '../reads/parents.ts';
 
 type Records = Pick<Api, 'get' | 'put' | 'delete' | 'history'>;
 type RecordsAndLinks = Records & { readonly links: Pick<Links, 'deletedTargets'> };
@@ -58,7 +64,7 @@ export async function deleteRecord(
 export async function undelete(
   api: RecordsAndLinks,
   { bucket, key }: KeyName,
-  ports?: MovePorts,
+  ports?: Keys,
 ): Promise<Result<'undelete'>> {
   const name = { bucket, key };
   const [history, current] = await Promise.all([readHistory(api, name), readKey(api, name)]);
@@ -80,11 +86,11 @@ export async function undelete(
  */
 export async function undeleteVersion(
   api: RecordsAndLinks,
-  ports: MovePorts,
+  ports: Keys,
   name: KeyName,
   dot: string,
 ): Promise<Result<'undelete'>> {
-  const history = await ports.keys.history(name);
+  const history = await ports.history(name);
   if (history.siblings.some((one) => one.dot === dot && one.value === undefined)) return undelete(api, name, ports);
   const own = (await remainsWith(ports, name, history, dot))[0];
   const deleted = own === undefined ? history : { siblings: [], versions: own.versions };
@@ -103,12 +109,12 @@ export async function undeleteVersion(
 /** Undeletes the record if `dot` is one of its several last versions, and else returns `undefined`. */
 async function undeleteConcurrent(
   api: RecordsAndLinks,
-  ports: MovePorts,
+  ports: Keys,
   name: KeyName,
   dot: string,
 ): Promise<readonly UndeletedKey[] | undefined> {
-  if (!isFollowedIn(ports, name.bucket)) return undeleteExpiredSiblings(api, ports, name, dot);
-  const version = (await ports.keys.history(name)).versions.find((one) => one.dot === dot);
+  if (!mergesAutomatically(ports, name.bucket)) return undeleteExpiredSiblings(api, ports, name, dot);
+  const version = (await ports.history(name)).versions.find((one) => one.dot === dot);
   const origin = version && (await resolveRecordOrigin(ports, name, version));
   if (origin === undefined) return undefined;
   const last = await readLastVersions(ports, name, origin);
@@ -119,11 +125,11 @@ async function undeleteConcurrent(
 /** Nobody has chosen among the siblings that a rule deleted, so all return. `undefined` if `dot` is not among several. */
 async function undeleteExpiredSiblings(
   api: RecordsAndLinks,
-  ports: MovePorts,
+  ports: Keys,
   name: KeyName,
   dot: string,
 ): Promise<readonly UndeletedKey[] | undefined> {
-  const contents = await expiredVersions(ports, name, (await ports.keys.read(name)).siblings);
+  const contents = await expiredVersions(ports, name, (await ports.read(name)).siblings);
   const version = contents.find((one) => one.dot === dot);
   if (version === undefined || contents.length < 2) return undefined;
   const origin = await resolveRecordOrigin(ports, name, version);
@@ -132,12 +138,12 @@ async function undeleteExpiredSiblings(
 
 async function writeRevived(
   api: RecordsAndLinks,
-  ports: MovePorts,
+  ports: Keys,
   { name, origin }: { readonly name: KeyName; readonly origin: string },
   deleted: DeletedContent,
 ): Promise<readonly UndeletedKey[]> {
   const to = await revive(ports, name, origin, deleted);
-  const undeleted: UndeletedKey[] = [{ ...to, context: (await ports.keys.read(to)).context }];
+  const undeleted: UndeletedKey[] = [{ ...to, context: (await ports.read(to)).context }];
   for (const { value, contentType } of deleted.contents)
     if (value !== undefined)
       undeleted.push(...(await undeleteAttachments(api, to, { ...encodeValue(value), contentType })));
@@ -151,8 +157,8 @@ export async function replacedHistory(
   dot: string,
 ): Promise<Result<'history'>> {
   const name = { bucket, key };
-  const ports = movePortsOf(openKeys(engine));
-  const { merge: _, ...history } = await ports.keys.history(name);
+  const ports = openKeys(engine);
+  const { merge: _, ...history } = await ports.history(name);
   const remains = await remainsWith(ports, name, history, dot);
   const keys = new Map(remains.flatMap((at) => at.versions.map((one) => [one, { bucket: at.bucket, key: at.key }])));
   const versions = [...keys].map(([one, at]) => (isSameKey(at, name) ? one : { ...one, at }));
@@ -161,7 +167,7 @@ export async function replacedHistory(
 }
 
 async function remainsWith(
-  ports: MovePorts,
+  ports: Keys,
   name: KeyName,
   history: HistoryOutcome,
   dot: string,

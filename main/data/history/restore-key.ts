@@ -9,15 +9,20 @@ import type { Engine } from '../../base/engine/engine.ts';
 import { OfflineDeviceCollector } from '../../base/engine/away.ts';
 import type { KeyName, RestoreChange } from '../../contract/index.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
-import { type Keys, type KeysOptions, openKeys } from '../../base/engine/keys.ts';
+import { type Keys, type KeysOptions, mergesAutomatically, openKeys } from '../../base/engine/keys.ts';
 import { hasSameValue } from '../../base/formats/values.ts';
 import { isSameKey } from '../../shared/same-key.ts';
-import { locate, resolveRecordOrigin, type Trail, loadHistoryTrail, type TrailVersion } from '../moves/identity.ts';
-import { contextOf, isLive } from '../../base/formats/versions.ts';
-import { closingMarks, marksToRestore } from '../moves/write-marks.ts';
-import { isFollowedIn, movePortsOf } from '../moves/ports.ts';
-import { isDeparture } from '../moves/moving/writes.ts';
+import { contextOf, isDeparture, isLive } from '../../base/formats/versions.ts';
 import { DAY_MS } from '../../shared/time-of-day.ts';
+import {
+  locate,
+  type Trail,
+  loadHistoryTrail,
+  type TrailVersion,
+  closingMarks,
+  resolveRecordOrigin,
+  marksToRestore,
+} from '../moves/index.ts';
 
 /** `skipped`: somebody wrote the key after it was planned. `restored`: the job wrote it before a restart. */
 export type KeyRestored =
@@ -93,9 +98,9 @@ export class KeyRestorer {
   /** For a vacated key, the state at `at` of a record that was deleted there before another record took the key. */
   async #deletedSince(name: KeyName, at: number, now: ReadOutcome, { versions }: Trail): Promise<Then | undefined> {
     if (!hasOnlyDepartures(now)) return undefined;
-    const ports = movePortsOf(openKeys(this.#engine));
+    const ports = openKeys(this.#engine);
     let state: Then = 'absent';
-    for (const version of isFollowedIn(ports, name.bucket) ? versions : []) {
+    for (const version of mergesAutomatically(ports, name.bucket) ? versions : []) {
       const { writtenAt, until } = version;
       if (until !== undefined && until <= at) continue;
       const origin = await resolveRecordOrigin(ports, name, version);
@@ -114,7 +119,7 @@ export class KeyRestorer {
     then: TrailVersion,
   ): Promise<CausalContext | 'unchanged' | 'unknown'> {
     if (then.otherRecord !== true && now.siblings.some(isLive)) return EMPTY_CONTEXT;
-    const ports = movePortsOf(openKeys(this.#engine));
+    const ports = openKeys(this.#engine);
     const origin = await resolveRecordOrigin(ports, then.at ?? name, then);
     if (origin === undefined) return 'unknown';
     const { state } = await locate(ports, { ...name, origin });
@@ -192,7 +197,7 @@ export class KeyRestorer {
     const { clock } = this.#engine;
     const both = () => Promise.all([this.#trail(name, at), this.#reach.read(name)]);
     let read = await both();
-    while (read.some(isCreatedBesideDeletion) && isFollowedIn(this.#engine, name.bucket)) {
+    while (read.some(isCreatedBesideDeletion) && mergesAutomatically(this.#engine, name.bucket)) {
       this.#waitsUntilMs ??= clock.nowMs() + MERGE_WAIT_MS;
       if (clock.nowMs() >= this.#waitsUntilMs) break;
       await clock.sleep(MERGE_POLL_MS);
@@ -203,7 +208,7 @@ export class KeyRestorer {
 
   /** Includes the earlier versions of a record that has moved here since `at`, and that a new record has replaced. */
   async #trail(name: KeyName, at: number): Promise<Trail> {
-    const ports = movePortsOf(openKeys(this.#engine));
+    const ports = openKeys(this.#engine);
     const history = await this.#reach.history(name);
     const trail = await loadHistoryTrail(ports, name, history, { withLate: false });
     const oldest = trail.versions.at(-1);

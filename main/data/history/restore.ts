@@ -25,10 +25,8 @@ import { t } from '../../shared/messages/errors.ts';
 import type { FolderMoves } from '../folder-moves/folder-moves.ts';
 import type { Forwarder } from '../folder-moves/forwarder.ts';
 import { folderContainsKey } from '../folder-moves/routes.ts';
-import { contextOf } from '../../base/formats/versions.ts';
-import { movesFrom } from '../moves/identity.ts';
-import { movePortsOf } from '../moves/ports.ts';
-import { isDeparture } from '../moves/moving/writes.ts';
+import { contextOf, isDeparture } from '../../base/formats/versions.ts';
+import { movesFrom } from '../moves/index.ts';
 import { UndoJournal } from '../undo/journal.ts';
 import { revertJournal, type UndoPorts } from '../undo/revert.ts';
 import { journalWrites } from '../undo/journaling.ts';
@@ -239,7 +237,7 @@ export class Restores {
     const { engine } = this.#ports;
     const arrived = new Set<string>();
     if (!isSetUp(engine, MOVES_BUCKET)) return arrived;
-    const ports = movePortsOf(openKeys(engine, { batched: true }));
+    const ports = openKeys(engine, { batched: true });
     const logs = everyKey(engine, {
       bucket: MOVES_BUCKET,
       withDeleted: false,

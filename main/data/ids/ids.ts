@@ -2,16 +2,15 @@
 import { randomBytes } from 'node:crypto';
 import type { ReadSibling } from '../../../p2p/index.ts';
 import type { FoundRecord, KeyName, Result } from '../../contract/index.ts';
-import { hasDeparted, locate, type Located, movedTo, originsAt, sightingOf } from '../moves/identity.ts';
-import { type MovePorts, movePortsOf } from '../moves/ports.ts';
 import { hashOfKey, isLive } from '../../base/formats/versions.ts';
 import { mapLimit } from '../../shared/each-limit.ts';
 import { hasCode } from '../../shared/reads.ts';
 import { parseRecordId, RANDOM_LETTERS, spellRecordId } from '../../shared/record-id.ts';
 import { isSameKey } from '../../shared/same-key.ts';
+import { hasDeparted, originsAt, locate, type Located, sightingOf, movedTo } from '../moves/index.ts';
 import { type ListRead, Registry } from './registry.ts';
 import { groupsOf, UNSIZED_BYTES, UNSIZED_KEYS } from '../../base/engine/groups.ts';
-import { openKeys } from '../../base/engine/keys.ts';
+import { type Keys, openKeys } from '../../base/engine/keys.ts';
 import type { KeyEngine } from '../../base/engine/steps.ts';
 
 const UNKNOWN: FoundRecord = { state: 'unknown' };
@@ -32,14 +31,14 @@ export class Ids {
   /** Issuing may overlook an id, because a record can have several. */
   readonly #issuer: Registry;
   /** Unlike the registry's ports, these read from a quorum. */
-  readonly #ports: MovePorts;
+  readonly #keys: Keys;
   readonly #running: Map<string, Promise<string | null>>;
 
   /** @param engine The member's own engine, which identifies the member. */
   constructor(engine: KeyEngine) {
     this.#registry = new Registry(engine, { batched: true });
     this.#issuer = new Registry(engine, { batched: true, policy: 'local-unfetched' });
-    this.#ports = movePortsOf(openKeys(engine, { batched: true }));
+    this.#keys = openKeys(engine, { batched: true });
     this.#running = issuing.get(engine) ?? new Map<string, Promise<string | null>>();
     issuing.set(engine, this.#running);
   }
@@ -60,7 +59,7 @@ export class Ids {
     const registry = this.#registry;
     const known = registry.exists ? await registry.read(id) : undefined;
     if (known !== undefined) {
-      const { siblings } = await registry.ports.keys.read(known);
+      const { siblings } = await registry.ports.read(known);
       if (siblings.length === 0 || siblings.some((one) => isLive(one) || !isUndo(one))) return;
     }
     await this.assign(id, name);
@@ -70,18 +69,18 @@ export class Ids {
   async departedFrom(id: string): Promise<KeyName | undefined> {
     const sighting = this.#registry.exists ? await this.#registry.read(id) : undefined;
     if (sighting === undefined) return undefined;
-    const found = await locate(this.#ports, sighting);
+    const found = await locate(this.#keys, sighting);
     if (found.state !== 'unknown') return hasDeparted(found) ? found.name : undefined;
     const name = { bucket: sighting.bucket, key: sighting.key };
     // A device that has only a part of the bucket cannot tell a collected deletion from offline owners.
-    const isKnown = this.#ports.bucketSettings(name.bucket).n === 'all' || !(await this.#ports.keys.read(name)).away;
+    const isKnown = this.#keys.bucketSettings(name.bucket).n === 'all' || !(await this.#keys.read(name)).away;
     return isKnown && !found.isArriving && (await this.resolve(id)) === null ? name : undefined;
   }
 
   /** Makes the id name the key's record, if the key has a value. */
   async assign(id: string, name: KeyName): Promise<void> {
     const registry = this.#registry;
-    const read = await registry.ports.keys.read(name);
+    const read = await registry.ports.read(name);
     const live = read.siblings.find(isLive);
     if (live === undefined) return;
     await registry.create();
@@ -203,7 +202,7 @@ async function isAt(registry: Registry, id: string, name: KeyName): Promise<bool
 }
 
 async function findOrIssueId(registry: Registry, name: KeyName): Promise<string | null> {
-  const read = await registry.ports.keys.read(name);
+  const read = await registry.ports.read(name);
   const live = read.siblings.find(isLive);
   // A late edit is about to follow its record to another key.
   if (live === undefined || (await movedTo(registry.ports, name, read)) !== undefined) return null;

@@ -3,8 +3,8 @@ import * as v from 'valibot';
 import { parseDot } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { hashOfKey, storedContext } from '../../base/formats/versions.ts';
-import type { Sighting } from '../moves/identity.ts';
 import { isRecordId } from '../../shared/record-id.ts';
+import type { Sighting } from '../moves/index.ts';
 
 export const FORMAT = 1;
 export const ENTRY = 'id/';

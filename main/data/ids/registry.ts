@@ -9,12 +9,11 @@ import { IDS_BUCKET } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { listPages } from '../../base/engine/every-key.ts';
 import { isSetUp, setUp } from '../../base/engine/internal-buckets.ts';
-import { type Keys, type LocalPolicyName, openKeys } from '../../base/engine/keys.ts';
+import { type Keys, type LocalPolicyName, openKeys, withHiddenContexts } from '../../base/engine/keys.ts';
 import type { KeyEngine } from '../../base/engine/steps.ts';
 import { contextJsonReplacer } from '../../base/formats/versions.ts';
-import { type MovePorts, movePortsOf, withHiddenContexts } from '../moves/ports.ts';
-import type { Sighting } from '../moves/identity.ts';
 import { isSameKey } from '../../shared/same-key.ts';
+import type { Sighting } from '../moves/index.ts';
 import { ENTRY, FORMAT, listKeyOf, parseEntry, parseIdList, PIN } from './registry-format.ts';
 
 export interface ListRead {
@@ -30,7 +29,7 @@ interface RegistryOptions {
 
 export class Registry {
   /** Reads prefer this device's copy, and their `withHidden` is always the key's whole context. */
-  readonly ports: MovePorts;
+  readonly ports: Keys;
   readonly #engine: KeyEngine;
   readonly #access: Keys;
   readonly #policy: LocalPolicyName;
@@ -39,17 +38,12 @@ export class Registry {
     this.#policy = policy;
     this.#engine = engine;
     this.#access = openKeys(engine, { batched: batched || undefined });
-    this.ports = movePortsOf(
-      withHiddenContexts({
-        ...this.#access,
-        read: (name) =>
-          this.#access.read({
-            ...name,
-            policy: engine.bucketSettings(name.bucket).n === 'all' ? 'local' : 'available',
-          }),
-        history: ({ bucket, key }) => this.#access.history({ bucket, key }),
-      }),
-    );
+    this.ports = withHiddenContexts({
+      ...this.#access,
+      read: (name) =>
+        this.#access.read({ ...name, policy: engine.bucketSettings(name.bucket).n === 'all' ? 'local' : 'available' }),
+      history: ({ bucket, key }) => this.#access.history({ bucket, key }),
+    });
   }
 
   /** False until the team has issued its first id. */

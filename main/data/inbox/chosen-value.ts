@@ -8,7 +8,7 @@ import { hasTrait } from '../../shared/fields/column-types.ts';
 import { bodyFieldOf } from '../../shared/merge/body-field.ts';
 import { childrenOf, type ValuePath } from '../../shared/merge/change-places.ts';
 import { isArray, isObject, type Json } from '../../shared/merge/json-value.ts';
-import { listParents } from '../moves/identity.ts';
+import { listParents } from '../reads/parents.ts';
 import { lostChanges, parseContent } from './lost-changes.ts';
 import { authorshipOf } from './overruled.ts';
 

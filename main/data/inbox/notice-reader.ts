@@ -1,5 +1,6 @@
 /** Checks stored notices against the present state of their records. */
 import { covers, type ReadSibling } from '../../../p2p/index.ts';
+import type { Keys } from '../../base/engine/keys.ts';
 import type { ColumnSpec, InboxNotice, KeyName } from '../../contract/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
@@ -8,8 +9,7 @@ import { hasCode } from '../../shared/reads.ts';
 import { readSchema } from '../columns/schemas.ts';
 import { decodeNotice, type NoticeCause } from '../comments/notice-format.ts';
 import { Registry } from '../ids/registry.ts';
-import { locate } from '../moves/identity.ts';
-import type { MovePorts } from '../moves/ports.ts';
+import { locate } from '../moves/index.ts';
 import type { People } from '../people/people.ts';
 import type { NoticeRow } from '../search/protocol.ts';
 import { addresseesOf } from './addressees.ts';
@@ -33,12 +33,12 @@ const LINE_MARKS = /^(?:(?:[-*+>]|#+|\d+[.)]|\[[ xX]\])\s+)+/;
 /** Serves one request, during which it caches columns. */
 export class NoticeReader {
   readonly #init: ReaderInit;
-  readonly #ports: MovePorts;
+  readonly #keys: Keys;
   readonly #columns = new Map<string, readonly ColumnSpec[]>();
 
   constructor(init: ReaderInit) {
     this.#init = init;
-    this.#ports = new Registry(init.engine).ports;
+    this.#keys = new Registry(init.engine).ports;
   }
 
   /** The first `most` notices that still hold. */
@@ -61,7 +61,7 @@ export class NoticeReader {
     if (stored === undefined) return undefined;
     const { record, cause, by, at } = stored;
     this.#init.watch(record);
-    const found = await locate(this.#ports, record);
+    const found = await locate(this.#keys, record);
     if (found.state === 'unknown' || found.state === 'departed') return undefined;
     const { bucket, key } = found.name;
     this.#init.watch(found.name);
@@ -70,7 +70,7 @@ export class NoticeReader {
       const text = await this.#readNoticeText(cause, bucket, found.siblings.filter(isLive));
       return text === undefined ? undefined : { ...notice, text };
     }
-    const { siblings, versions } = await this.#ports.keys.history({ bucket: record.bucket, key: record.key });
+    const { siblings, versions } = await this.#keys.history({ bucket: record.bucket, key: record.key });
     const isApart = ({ origin, past }: ReadSibling): boolean =>
       origin === 'apart' && covers(past, dotOf(cause.sibling));
     // Edits may have pushed the restored versions out of the history.

@@ -27,7 +27,7 @@ import { readLocalSchema } from '../columns/schemas.ts';
 import { noticeCause, type NoticeCause, noticeKey, type StoredNotice } from '../comments/notice-format.ts';
 import { setFlagKey } from '../comments/read-marks.ts';
 import { Registry } from '../ids/registry.ts';
-import { resolveRecordOrigin } from '../moves/identity.ts';
+import { resolveRecordOrigin } from '../moves/index.ts';
 import type { People } from '../people/people.ts';
 import { addedCauses, addresseesOf, isPutBack, namesPerson } from './addressees.ts';
 import { overruledVersions } from './overruled.ts';

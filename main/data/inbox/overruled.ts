@@ -6,7 +6,7 @@ import type { ColumnSpec } from '../../contract/index.ts';
 import { dotOf, isLive } from '../../base/formats/versions.ts';
 import { Authorship } from '../../shared/merge/authorship.ts';
 import type { ChangePlace } from '../../shared/merge/change-places.ts';
-import { listParents } from '../moves/identity.ts';
+import { listParents } from '../reads/parents.ts';
 import { hasSameBytes, lostChanges, parseContent } from './lost-changes.ts';
 import { type Resolution, resolvedSides } from './resolved-sides.ts';
 

@@ -8,10 +8,9 @@
 import { type CausalContext, covers, difference, intersection, isExpiry, withoutMarks } from '../../../p2p/index.ts';
 import type { EarlierVersion, HistoryOutcome, ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
 import { mergeVersionOf } from '../../base/formats/values.ts';
-import { covering, dotOf, isLive } from '../../base/formats/versions.ts';
+import { covering, dotOf, isDeparture, isLive } from '../../base/formats/versions.ts';
 import type { ColumnSpec } from '../../contract/index.ts';
 import { mergePreferring } from '../../shared/merge/auto-merge.ts';
-import { isDeparture } from '../moves/moving/writes.ts';
 import type { Content } from './addressees.ts';
 
 export interface Resolution {

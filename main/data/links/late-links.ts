@@ -9,7 +9,7 @@ import { writeKind, writeTraits } from '../../../p2p/write-id.ts';
 import { isReader } from '../../base/engine/access.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { unlessRefused } from '../../base/engine/outcomes.ts';
-import { openKeys, readLocal } from '../../base/engine/keys.ts';
+import { type Keys, mergesAutomatically, openKeys, readLocal } from '../../base/engine/keys.ts';
 import type { EngineStep, KeyEngine } from '../../base/engine/steps.ts';
 import { savedRows, type SavedRows, savedValueOrUndefined } from '../../base/runtime/saved.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
@@ -19,9 +19,8 @@ import { isFile, languageOf } from '../../shared/content-type.ts';
 import { distinctNames } from '../../shared/links/graph.ts';
 import { scanNote } from '../../shared/links/scan.ts';
 import { isSameKey, keyId, keyNameOf } from '../../shared/same-key.ts';
-import { locate, movesFrom, resolveRecordOrigin, loadHistoryTrail, type TrailVersion } from '../moves/identity.ts';
 import { dotOf, hashOfParts, hashOfKey, isLive } from '../../base/formats/versions.ts';
-import { isFollowedIn, type MovePorts, movePortsOf } from '../moves/ports.ts';
+import { movesFrom, locate, loadHistoryTrail, type TrailVersion, resolveRecordOrigin } from '../moves/index.ts';
 import { hasSeen, latestOf, replacesExactly } from './link-author.ts';
 import type { Links } from './links.ts';
 import { type LineFilter, relink } from './relink.ts';
@@ -52,7 +51,7 @@ export type WriteListeners = Set<(write: Write) => void>;
 interface LateLinksInit {
   readonly engine: Engine;
   readonly store: Pick<Store, 'meta' | 'commit'>;
-  readonly ports: MovePorts;
+  readonly ports: Keys;
   readonly links: Pick<Links, 'scan' | 'resolve' | 'planRedirect'>;
   readonly linkWrites: WriteListeners;
   readonly self: string;
@@ -79,7 +78,7 @@ export function reportLinkWrites(listeners: WriteListeners): EngineStep {
     return siblingsHere(engine, name).finally(() => (reads -= 1));
   };
   return (command, next) => {
-    if (command.kind !== 'put' || !isFollowedIn(next, command.bucket)) return next.execute(command);
+    if (command.kind !== 'put' || !mergesAutomatically(next, command.bucket)) return next.execute(command);
     const { bucket, key, value, contentType, context = '' } = command;
     if (value === undefined || isInternalBucket(bucket) || languageOf(contentType) === 'text')
       return next.execute(command);
@@ -110,7 +109,7 @@ export function followLateLinks(scope: Scope, init: LateLinksInit): void {
 class LateLinks {
   readonly #init: LateLinksInit;
   /** Its reads prefer this device's copy. */
-  readonly #local: MovePorts;
+  readonly #local: Keys;
   readonly #saved: SavedRows<WrittenLink>;
   readonly #links = new Map<string, WrittenLink>();
   /** The ids of the links that a move away from a key concerns, by the `hashOfKey` of that key. */
@@ -121,7 +120,7 @@ class LateLinks {
 
   constructor(scope: Scope, init: LateLinksInit) {
     const { engine, ports } = (this.#init = init);
-    this.#local = movePortsOf(openKeys(engine, { reads: 'local' }));
+    this.#local = openKeys(engine, { reads: 'local' });
     this.#saved = savedRows(init.store, 'written-link/1/', { schema: WRITTEN_LINK });
     this.#checks = new WorkQueue(scope, {
       ...QUEUE,
@@ -143,7 +142,7 @@ class LateLinks {
     // The deletion at the old key may arrive after the log's entry, and inside a later write.
     scope.onStop(
       engine.onNotice((notice) => {
-        if (this.#links.size === 0 || !('writtenAt' in notice) || !isFollowedIn(ports, notice.bucket)) return;
+        if (this.#links.size === 0 || !('writtenAt' in notice) || !mergesAutomatically(ports, notice.bucket)) return;
         const log = hashOfKey(notice);
         if (this.#deleted.delete(log) || notice.kind !== 'put' || notice.by !== init.self) this.#changed(log);
       }),
@@ -163,7 +162,7 @@ class LateLinks {
     const current = replaced && (await siblingsHere(engine, name))?.find(isOwn);
     if (replaced && current && replacesExactly(current, replaced)) return { own: current, parents: latestOf(replaced) };
     const find = async (isHere: boolean) => {
-      const { siblings, versions } = await ports.keys.history({ ...name, isHere });
+      const { siblings, versions } = await ports.history({ ...name, isHere });
       const all = [...siblings, ...versions];
       const own = all.find(isOwn);
       return own && { own, parents: parentsOf(own, all) };
@@ -189,7 +188,7 @@ class LateLinks {
     const mutations = [];
     for (const [at, { kind, target: written }] of targets.entries()) {
       const to = resolved[at];
-      const [target, other] = to && isFollowedIn(ports, to.bucket) ? await this.#recordsAt(to) : [];
+      const [target, other] = to && mergesAutomatically(ports, to.bucket) ? await this.#recordsAt(to) : [];
       if (target === undefined || other !== undefined) continue;
       const id = hashOfParts(origin, kind, written, target.origin, String(isRewrite));
       const one = {
@@ -209,7 +208,7 @@ class LateLinks {
 
   async #recordsAt({ bucket, key }: KeyName): Promise<readonly WrittenLink['target'][]> {
     const name = { bucket, key };
-    const live = (await this.#local.keys.read(name)).siblings.filter(isLive);
+    const live = (await this.#local.read(name)).siblings.filter(isLive);
     const origins = await Promise.all(live.map((one) => resolveRecordOrigin(this.#local, name, one)));
     return [...new Set(origins)].flatMap((origin) => (origin === undefined ? [] : { ...name, origin }));
   }
@@ -279,14 +278,14 @@ class LateLinks {
     mayCorrect: boolean,
   ): Promise<Progress | 'settled'> {
     const { ports, links, self } = this.#init;
-    const history = await ports.keys.history(note);
+    const history = await ports.history(note);
     if (!mayCorrect && !hasLink(history.siblings, written.link)) return 'settled';
     const { siblings, versions } = await loadHistoryTrail(ports, note, history);
     const trail = [...siblings, ...versions].map((one) => ({ at: note, ...one }));
     // The trail lists a late edit only once if it has followed its note unchanged.
     const histories = await Promise.all(
       distinctNames([written.note, ...trail.map(({ at }) => at)]).map(async (at) => {
-        const found = isSameKey(at, note) ? history : await ports.keys.history(keyNameOf(at));
+        const found = isSameKey(at, note) ? history : await ports.history(keyNameOf(at));
         return [...found.siblings, ...found.versions].map((one) => ({ ...one, at }));
       }),
     );

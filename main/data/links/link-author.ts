@@ -1,12 +1,12 @@
 /** Finds out from a record's history who added one of its links. */
 import { covers, type ReadSibling, withoutMarks } from '../../../p2p/index.ts';
 import { writeTraits } from '../../../p2p/write-id.ts';
+import type { Keys } from '../../base/engine/keys.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { exactNamesOf, titleKey } from '../../shared/links/resolve.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import { covering, dotOf } from '../../base/formats/versions.ts';
-import type { MovePorts } from '../moves/ports.ts';
-import { loadHistoryTrail, type TrailVersion } from '../moves/identity.ts';
+import { loadHistoryTrail, type TrailVersion } from '../moves/index.ts';
 import type { Links } from './links.ts';
 
 /**
@@ -14,11 +14,11 @@ import type { Links } from './links.ts';
  * version by another device that may have added the link.
  */
 export async function editsAddingLink(
-  { ports, links }: { readonly ports: MovePorts; readonly links: Pick<Links, 'scan'> },
+  { ports, links }: { readonly ports: Keys; readonly links: Pick<Links, 'scan'> },
   source: KeyName,
   file: KeyName,
 ): Promise<readonly ReadSibling[]> {
-  const trail = await loadHistoryTrail(ports, source, await ports.keys.history(source));
+  const trail = await loadHistoryTrail(ports, source, await ports.history(source));
   const versions: readonly TrailVersion[] = [...trail.siblings, ...trail.versions];
   const linking = new Set<TrailVersion>();
   for (const version of versions) {

@@ -1,13 +1,13 @@
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
+import type { Keys } from '../../base/engine/keys.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
 import type { Move, RelinkSource } from '../../shared/links/plan.ts';
 import { keyId } from '../../shared/same-key.ts';
-import type { MovePorts } from '../moves/ports.ts';
 import type { Links } from './links.ts';
 import { relink } from './relink.ts';
 
 interface RelinkPorts {
-  readonly ports: MovePorts;
+  readonly ports: Keys;
   readonly links: Pick<Links, 'planRelink'>;
 }
 

@@ -1,12 +1,8 @@
 import { isAscii, isUtf8 } from 'node:buffer';
-import { union } from '../../../p2p/index.ts';
+import type { Keys } from '../../base/engine/keys.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { relinked, type Rewrite } from '../../shared/links/rewrites.ts';
-import { covering } from '../../base/formats/versions.ts';
-import type { MovePorts } from '../moves/ports.ts';
-import { marksToRewrite } from '../moves/write-marks.ts';
-import { attempt } from '../moves/proofs/proof.ts';
-import { replaceVersions } from '../moves/proofs/replace.ts';
+import { rewriteLinks } from '../moves/index.ts';
 
 type Relinked = 'changed' | 'same' | 'skipped';
 /** Selects the lines that may change. */
@@ -15,23 +11,18 @@ export type LineFilter = (line: string) => boolean;
 const OTHER_CHARSET = /;\s*charset=(?!"?utf-?8\b)/i;
 
 /** Rewrites the links in each sibling of a key. `skipped` means that this would have changed a text's charset, or more than links. */
-export function relink(
-  ports: MovePorts,
-  name: KeyName,
-  rewrites: readonly Rewrite[],
-  only?: LineFilter,
-): Promise<Relinked> {
-  return ports.keys.inTurn(name, () => relinkSiblings(ports, name, rewrites, only));
+export function relink(keys: Keys, name: KeyName, rewrites: readonly Rewrite[], only?: LineFilter): Promise<Relinked> {
+  return keys.inTurn(name, () => relinkSiblings(keys, name, rewrites, only));
 }
 
 async function relinkSiblings(
-  ports: MovePorts,
+  keys: Keys,
   name: KeyName,
   rewrites: readonly Rewrite[],
   only?: LineFilter,
 ): Promise<Relinked> {
   const results = new Set<'changed' | 'skipped'>();
-  const { siblings } = await ports.keys.read(name);
+  const { siblings } = await keys.read(name);
   for (const sibling of siblings) {
     const bytes = Buffer.from(sibling.value ?? []);
     // In other charsets, Latin-1 maps each byte to itself. Only links in ASCII are then found and written.
@@ -43,13 +34,7 @@ async function relinkSiblings(
     const after = relinked(before, sibling.contentType, usable);
     const value = Buffer.from(only === undefined ? after : withLines(before, after, only), charset);
     if (value.equals(bytes)) continue;
-    const step = {
-      id: [sibling.dot],
-      past: union(covering([sibling]), marksToRewrite(sibling)),
-      kind: 'relink',
-    } as const;
-    const writing = replaceVersions(ports, { name, siblings }, { ...sibling, value }, step, { kind: 'relinked' });
-    results.add((await attempt(writing)).failure === undefined ? 'changed' : 'skipped');
+    results.add((await rewriteLinks(keys, { name, siblings }, sibling, { value })) ? 'changed' : 'skipped');
   }
   return results.has('skipped') ? 'skipped' : results.has('changed') ? 'changed' : 'same';
 }

@@ -10,8 +10,7 @@ import { readPeriods } from '../columns/schemas.ts';
 import { hasAddition } from '../counts/add.ts';
 import type { CountsHost } from '../counts/calls.ts';
 import { toAddition } from '../counts/counts.ts';
-import { movePortsOf } from '../moves/ports.ts';
-import { showRead } from '../moves/reads.ts';
+import { showRead } from '../reads/get.ts';
 import { hasAmendment, prepareAmendment } from '../records/disputes/amend.ts';
 import { decidePatch, parseRecord, type PatchDecision, patchWriteId, toPatchResult } from '../records/patch.ts';
 import { isConditional } from '../records/updates/conditions.ts';
@@ -28,7 +27,7 @@ export async function patchKey(
   // A false condition takes precedence over invalid input.
   if (!isConditional(patch)) countedFields(patch);
   const engine = engineOf(host);
-  const ports = movePortsOf(openKeys(engine, { timeoutMs: patch.timeoutMs }));
+  const keys = openKeys(engine, { timeoutMs: patch.timeoutMs });
   const onlyAdds = fields.length === 0 && add.length > 0;
   let hasAdded = add.length === 0;
 
@@ -42,7 +41,7 @@ export async function patchKey(
     if (onlyAdds && !inConflict) return decideAddition(stored.read);
     const shown = await stored.show();
     const { self } = host.session.counts;
-    const read = inConflict ? await prepareAmendment(ports, { patch, counts, shown, self }, stored) : stored.read;
+    const read = inConflict ? await prepareAmendment(keys, { patch, counts, shown, self }, stored) : stored.read;
     if ('writes' in read) return read;
     if (onlyAdds) return decideAddition(read);
     const periods = patch.seen && (await readPeriods(engine, patch.bucket));
@@ -50,9 +49,9 @@ export async function patchKey(
   }
 
   async function findAttempt(read: ReadOutcome): Promise<boolean> {
-    if (fields.length > 0) return inConflict && hasAmendment(ports, patch, read);
+    if (fields.length > 0) return inConflict && hasAmendment(keys, patch, read);
     return (
-      given.writeId !== undefined && hasAddition(ports, { bucket: patch.bucket, key: patch.key }, read, given.writeId)
+      given.writeId !== undefined && hasAddition(keys, { bucket: patch.bucket, key: patch.key }, read, given.writeId)
     );
   }
 

@@ -1,17 +1,17 @@
 /** Runs `MergeScheduler` with the member's clock and engine. */
 import type { MemberId } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
-import type { MovePorts } from '../moves/ports.ts';
 import { unlessRefused } from '../../base/engine/outcomes.ts';
 import { readSchema } from '../columns/schemas.ts';
 import { settle } from '../counts/settle.ts';
+import type { MovingKeys } from '../moves/index.ts';
 import { MergeScheduler } from './merge-scheduler.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 
 export interface AutoMergeInit {
   readonly engine: Pick<Engine, 'execute' | 'onConflict' | 'bucketSettings' | 'ownersOf'>;
-  readonly moves: MovePorts;
+  readonly moves: MovingKeys;
   readonly self: MemberId;
   /** Nothing is merged while this returns true. */
   readonly isPaused?: () => boolean;
@@ -36,7 +36,7 @@ export class AutoMerge {
       ownersOf: (bucket, key) => engine.ownersOf(bucket, key),
       clock: scope.clock,
       settleMoves: (name, read) => settle(moves, name, read),
-      readSchema: (bucket) => unlessRefused(readSchema(moves.keys.engine, bucket)),
+      readSchema: (bucket) => unlessRefused(readSchema(moves.engine, bucket)),
       failed,
     });
     scope.onStop(() => this.#merges.stop());

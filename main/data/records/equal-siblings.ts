@@ -8,7 +8,7 @@ import { fileFactsOf } from '../../base/formats/manifest.ts';
 import { hasFileExtension } from '../../base/formats/name-type.ts';
 import { hasSameValue } from '../../base/formats/values.ts';
 import type { KeyName } from '../../contract/index.ts';
-import { hasAnyArrived, isCreation } from '../moves/identity.ts';
+import { hasAnyArrived, isCreation } from '../moves/index.ts';
 
 export interface Joined {
   readonly value: Uint8Array;

@@ -8,9 +8,8 @@ import { asLastChanged, type GetPolicyName, type ListOutcome, type ReadOutcome }
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { isJsonType } from '../../shared/type-essence.ts';
 import type { KeyName, RecordPage, RecordRow } from '../../contract/index.ts';
-import { isLateEdit, withoutLateEdits } from '../moves/late/late-edits.ts';
-import { movePortsOf } from '../moves/ports.ts';
-import { withCounts } from '../moves/reads.ts';
+import { isLateEdit, withoutLateEdits } from './late-edits.ts';
+import { withCounts } from '../reads/get.ts';
 import { mayLackWrites } from '../../base/engine/away.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
@@ -44,7 +43,7 @@ export async function recordPage(
   const cached = prefix === '' ? (await cache.listing({ bucket, isHere }, after))?.(after, limit) : undefined;
   const listed = cached?.entries ?? [];
   const kept = listed.some(({ siblings }) => siblings > 1)
-    ? await withoutLateEdits(movePortsOf(openKeys(batched)), listed, (entry) => [bucket, entry])
+    ? await withoutLateEdits(openKeys(batched), listed, (entry) => [bucket, entry])
     : listed;
   const { entries, next, partial, ...marks } =
     cached !== undefined && kept.length > 0
@@ -105,7 +104,7 @@ async function readRow(engine: Engine, name: KeyName): Promise<RecordRow | undef
   if (stored === undefined) return { key: name.key, context: '', siblings: 1 };
   const row = await toRow(engine, name, stored);
   if (row === undefined || row.siblings < 2) return row;
-  return { ...row, ...(await readDisputedFields(movePortsOf(openKeys(engine, { reads: 'local' })), name, stored)) };
+  return { ...row, ...(await readDisputedFields(openKeys(engine, { reads: 'local' }), name, stored)) };
 }
 
 /** Reads with the bucket's quorum, or else from one owner. Returns `undefined` if no owner replies. */
@@ -125,7 +124,7 @@ export async function toRow(engine: Engine, name: KeyName, stored: ReadOutcome):
   const { key } = name;
   const read = stored.siblings.length > 1 ? await withCounts(engine, name, stored) : stored;
   // The context covers the move's deletion, so an edit of this row would create a second record.
-  if (read.siblings.length > 1 && (await isLateEdit(movePortsOf(openKeys(engine)), name, read))) return undefined;
+  if (read.siblings.length > 1 && (await isLateEdit(openKeys(engine), name, read))) return undefined;
   const sorted = read.siblings.map(asLastChanged).toSorted((a, b) => a.writtenAt - b.writtenAt);
   const newest = sorted.findLast(({ value }) => value !== undefined);
   const text = newest && jsonOf(newest);

@@ -3,8 +3,7 @@ import { COLUMNS_BUCKET, type Store } from '../../../p2p/index.ts';
 import { listReachableSchemas } from '../columns/schemas.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
-import type { MovePorts } from '../moves/ports.ts';
-import { movedTo } from '../moves/identity.ts';
+import { movedTo, type MovingKeys } from '../moves/index.ts';
 import type { People } from '../people/people.ts';
 import type { Search } from '../search/search.ts';
 import { Reminders, type RemindersInit } from './reminders.ts';
@@ -14,7 +13,7 @@ export interface ReminderParts extends Pick<RemindersInit, 'indexQueries' | 'new
   readonly engine: Engine;
   readonly store: Pick<Store, 'meta' | 'commit'>;
   readonly search: Pick<Search, 'linkIndex'>;
-  readonly moves: MovePorts;
+  readonly moves: MovingKeys;
   readonly people: People;
 }
 
@@ -36,7 +35,7 @@ export function startReminders(
     },
     // If the move cannot be read, the reminder is shown again rather than not at all.
     movedTo: ({ bucket, key }) =>
-      moves.keys
+      moves
         .read({ bucket, key })
         .then((read) => movedTo(moves, { bucket, key }, read))
         .catch(() => undefined),

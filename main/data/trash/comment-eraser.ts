@@ -6,7 +6,7 @@ import { isReader } from '../../base/engine/access.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { storedRows } from '../../base/engine/every-key.ts';
 import { workerRankOf } from '../../base/engine/turns.ts';
-import { openKeys } from '../../base/engine/keys.ts';
+import { mergesAutomatically, openKeys } from '../../base/engine/keys.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { type Progress, WorkQueue } from '../../base/runtime/work-queue.ts';
 import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
@@ -16,10 +16,8 @@ import { hasComments } from '../comments/format.ts';
 import { parseThreadKey } from '../comments/thread-format.ts';
 import { idOfEntry } from '../ids/registry-format.ts';
 import { Registry } from '../ids/registry.ts';
-import { historyWithStays, mayHaveReplaced } from '../moves/deleted/deleted-records.ts';
-import { locate, resolveRecordOrigin } from '../moves/identity.ts';
 import { contextOf, dotOf, isLive } from '../../base/formats/versions.ts';
-import { isFollowedIn } from '../moves/ports.ts';
+import { historyWithStays, mayHaveReplaced, locate, resolveRecordOrigin } from '../moves/index.ts';
 import { DELETION } from '../undo/journal.ts';
 import { decodeEmptied, EMPTIED, HEARD, TRASH_MARKER_PREFIX, TrashRecords } from './trash-records.ts';
 
@@ -112,7 +110,7 @@ async function eraseIfEmptied({ engine, store }: EraserInit, id: string, emptied
   const isEmptied = (all: typeof siblings): boolean =>
     times.includes(Math.max(...all.map(({ writtenAt }) => writtenAt)));
   if (siblings.length > 0 && !isEmptied(siblings) && !isEmptied(read.siblings)) return 'done';
-  if (!isEmptied(siblings) || (isFollowedIn(ports, name.bucket) && mayHaveReplaced(contextOf(read)))) {
+  if (!isEmptied(siblings) || (mergesAutomatically(ports, name.bucket) && mayHaveReplaced(contextOf(read)))) {
     // The emptying may have been that of another record. This record can be restored while it has a version.
     const own = await resolveRecordOrigin(ports, sighting, { past: sighting.context });
     const { versions } = await historyWithStays(ports, name);
@@ -124,7 +122,7 @@ async function eraseIfEmptied({ engine, store }: EraserInit, id: string, emptied
   // Reading the comments first keeps those that a concurrent restore writes.
   const comments = await mapLimit(rows, 1, async ({ key }) => ({
     key,
-    context: (await ports.keys.read({ bucket: COMMENTS_BUCKET, key })).context,
+    context: (await ports.read({ bucket: COMMENTS_BUCKET, key })).context,
   }));
   // Buckets replicate independently, so this device may still lack a restore. An export asks every online owner.
   const access = openKeys(engine);

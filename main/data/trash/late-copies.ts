@@ -5,8 +5,7 @@ import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { openKeys } from '../../base/engine/keys.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { WorkQueue } from '../../base/runtime/work-queue.ts';
-import { findLateCopies } from '../moves/deleted/deleted-records.ts';
-import { movePortsOf } from '../moves/ports.ts';
+import { findLateCopies } from '../moves/index.ts';
 import { markersOfCopies } from './markers.ts';
 import type { Marker } from './trash-records.ts';
 
@@ -26,7 +25,7 @@ export function lateCopyEraser(
   engine: Engine,
   start: (markers: ReadonlyMap<string, Marker>) => Promise<void>,
 ): (id: string, marker: Marker) => void {
-  const ports = movePortsOf(openKeys(engine, { batched: true }));
+  const keys = openKeys(engine, { batched: true });
   const checked = new WeakSet<Marker>();
   const checks = new WorkQueue<Check>(scope, {
     idOf: ({ id }) => id,
@@ -35,7 +34,7 @@ export function lateCopyEraser(
     async run(check) {
       const open: Marker['versions'] = [];
       for (const group of groupsOf(check.open, () => HISTORY_BYTES)) {
-        const found = await Promise.all(group.map((erased) => unlessUnreachable(findLateCopies(ports, erased))));
+        const found = await Promise.all(group.map((erased) => unlessUnreachable(findLateCopies(keys, erased))));
         open.push(...group.filter((_, at) => found[at] === undefined));
         const remains = found.flatMap((copies) => copies?.remains ?? []);
         const deletions = found.flatMap((copies) => copies?.deletions ?? []);

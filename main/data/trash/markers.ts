@@ -3,7 +3,7 @@ import { createHash, randomBytes } from 'node:crypto';
 import { EMPTY_CONTEXT, union } from '../../../p2p/index.ts';
 import type { TrashContents } from '../../contract/index.ts';
 import { keyId } from '../../shared/same-key.ts';
-import type { LateCopies } from '../moves/deleted/deleted-records.ts';
+import type { LateCopies } from '../moves/index.ts';
 import { footprintOf, SizeCount } from './size-count.ts';
 import type { TrashItem } from './trash-items.ts';
 import { encodeTrashRecord, TRASH_RECORD_FORMAT, type Marker } from './trash-records.ts';

@@ -8,9 +8,8 @@ import { everyKey } from '../../base/engine/every-key.ts';
 import { openKeys } from '../../base/engine/keys.ts';
 import { fileFactsOf } from '../../base/formats/manifest.ts';
 import type { IndexQueries } from '../index-queries/index-queries.ts';
-import { movePortsOf } from '../moves/ports.ts';
-import { loadHistoryTrail } from '../moves/identity.ts';
 import { isFile } from '../../shared/content-type.ts';
+import { loadHistoryTrail } from '../moves/index.ts';
 import type { IsEmptied } from './emptied-rows.ts';
 import { footprintOf, SizeCount, type Footprint } from './size-count.ts';
 import { listUserBuckets, trashItems } from './trash-items.ts';
@@ -26,7 +25,7 @@ export async function teamSpace(
   queries: Pick<IndexQueries, 'notHeldWhole'>,
   isEmptied: IsEmptied,
 ): Promise<Omit<SpaceReport, 'device'>> {
-  const ports = movePortsOf(openKeys(engine, { batched: true }));
+  const keys = openKeys(engine, { batched: true });
   const found: { readonly bucket: string; readonly use: Use; readonly footprint: Footprint }[] = [];
   const files: SpaceReport['largest'][number][] = [];
   const folders = new Map<string, { -readonly [Field in keyof FolderSpace]: FolderSpace[Field] }>();
@@ -44,11 +43,7 @@ export async function teamSpace(
       return large !== undefined;
     };
     const read = async (key: string) => {
-      const { siblings, versions } = await loadHistoryTrail(
-        ports,
-        { bucket, key },
-        await ports.keys.history({ bucket, key }),
-      );
+      const { siblings, versions } = await loadHistoryTrail(keys, { bucket, key }, await keys.history({ bucket, key }));
       return { current: footprintOf(siblings), earlier: footprintOf(versions) };
     };
     const walk = { bucket, withDeleted: false, forFiles: true, acceptsStale: true, requiresAllOwners: false };

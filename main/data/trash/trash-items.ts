@@ -10,14 +10,11 @@ import { listIndexPages } from '../../base/engine/every-key.ts';
 import { type IndexQueries, UNKNOWN_BUCKETS } from '../index-queries/index-queries.ts';
 import { groupsOf, HISTORY_BYTES } from '../../base/engine/groups.ts';
 import { toIso, toKeyPage, unlessUnreachable } from '../../base/engine/outcomes.ts';
-import { openKeys } from '../../base/engine/keys.ts';
+import { type Keys, mergesAutomatically, openKeys } from '../../base/engine/keys.ts';
 import { KEYS_LIMIT_MAX } from '../../base/formats/schemas.ts';
 import { MOVED_TYPE } from '../../base/formats/values.ts';
-import { isDeletion } from '../moves/moving/writes.ts';
-import { folderMarksIn } from '../moves/write-marks.ts';
-import { mayHaveReplaced, type Remains, collectRemains, replacedAt } from '../moves/deleted/deleted-records.ts';
-import { contextOf, covering, isLive } from '../../base/formats/versions.ts';
-import { isFollowedIn, type MovePorts, movePortsOf } from '../moves/ports.ts';
+import { contextOf, covering, isDeletion, isLive } from '../../base/formats/versions.ts';
+import { mayHaveReplaced, type Remains, collectRemains, replacedAt, folderMarksIn } from '../moves/index.ts';
 import type { IsEmptied } from './emptied-rows.ts';
 import { footprintOf, type Footprint } from './size-count.ts';
 import type { Marker } from './trash-records.ts';
@@ -53,7 +50,7 @@ export async function trashItems(
   { bucket, key, version }: TrashScope & { readonly bucket: string },
   onAway: OnAway,
 ): Promise<readonly TrashItem[]> {
-  const ports = movePortsOf(openKeys(engine, { batched: true }));
+  const ports = openKeys(engine, { batched: true });
   const items: TrashItem[] = [];
   const only = (entry: IndexEntry): boolean => key === undefined || entry.key === key;
   const walk = { bucket, prefix: key ?? '', withDeleted: true, acceptsStale: true, requiresAllOwners: false };
@@ -70,7 +67,7 @@ export async function trashItems(
 
 /** Lists one item for each deleted record in a key's history, also in a plain bucket, and also if it was emptied. */
 export async function deletedRecordsIn(
-  ports: MovePorts,
+  ports: Keys,
   name: KeyName,
   history: HistoryOutcome,
 ): Promise<readonly TrashItem[]> {
@@ -90,7 +87,7 @@ export async function trashPage(
   isEmptied: IsEmptied,
   { key, limit = KEYS_LIMIT_MAX, ...range }: Params<'trashItems'>,
 ): Promise<TrashPage> {
-  const ports = movePortsOf(openKeys(engine, { batched: true }));
+  const ports = openKeys(engine, { batched: true });
   // A key sorts first among the keys that have it as a prefix.
   const keys = key === undefined ? { prefix: '', limit, forTrash: true } : { prefix: key, limit: 1 };
   const page = await expectWithRetry(
@@ -119,7 +116,7 @@ interface Candidate {
 /** An index row does not show that its key was reused, so in a bucket that merges automatically each key is read. */
 async function findTrashCandidates(
   engine: Engine,
-  ports: MovePorts,
+  ports: Keys,
   isEmptied: IsEmptied,
   bucket: string,
   entries: readonly IndexEntry[],
@@ -127,13 +124,13 @@ async function findTrashCandidates(
   const check = async (entry: IndexEntry): Promise<readonly Candidate[]> => {
     const name = { bucket, key: entry.key };
     const isDeleted = entry.live === 0 && entry.contentType !== MOVED_TYPE && !isEmptied(bucket, entry);
-    const read = isFollowedIn(ports, bucket) ? await unlessUnreachable(ports.keys.read(name)) : undefined;
+    const read = mergesAutomatically(ports, bucket) ? await unlessUnreachable(ports.read(name)) : undefined;
     const mayBeReused = read !== undefined && mayHaveReplaced(contextOf(read));
     const withLast = entry.live === 0 && !isDeleted;
     return isDeleted || mayBeReused ? [{ name, deletion: isDeleted ? entry : undefined, mayBeReused, withLast }] : [];
   };
   return readEach(
-    isFollowedIn(ports, bucket) ? await withoutFirstRecords(engine, bucket, entries) : entries,
+    mergesAutomatically(ports, bucket) ? await withoutFirstRecords(engine, bucket, entries) : entries,
     check,
     sizeOf,
   );
@@ -171,12 +168,9 @@ async function readEach<T, Found>(
   return found;
 }
 
-async function rowsAt(
-  ports: MovePorts,
-  { name, deletion, mayBeReused, withLast }: Candidate,
-): Promise<readonly TrashRow[]> {
+async function rowsAt(ports: Keys, { name, deletion, mayBeReused, withLast }: Candidate): Promise<readonly TrashRow[]> {
   const { key } = name;
-  const history = mayBeReused ? await ports.keys.history(name) : undefined;
+  const history = mayBeReused ? await ports.history(name) : undefined;
   const replaced = history && (await unlessUnreachable(replacedAt(ports, name, history, { withLast })));
   const rows = (replaced ?? []).map(({ last }): TrashRow => ({
     key,
@@ -200,12 +194,12 @@ async function rowsAt(
   ];
 }
 
-async function itemsAt(ports: MovePorts, { name, deletion, withLast }: Candidate): Promise<readonly TrashItem[]> {
-  const history = await ports.keys.history(name);
+async function itemsAt(ports: Keys, { name, deletion, withLast }: Candidate): Promise<readonly TrashItem[]> {
+  const history = await ports.history(name);
   const { siblings } = history;
   const replaced = await replacedAt(ports, name, history, { withLast });
   // In a plain bucket, a deleted record that a move has replaced is part of the key's item.
-  const [listed, unlisted] = isFollowedIn(ports, name.bucket) ? [replaced, []] : [[], replaced];
+  const [listed, unlisted] = mergesAutomatically(ports, name.bucket) ? [replaced, []] : [[], replaced];
   const items = listed.map(({ last, remains }) => itemOf(name, 0, [last], remains));
   // The key may have been written since it was listed.
   if (

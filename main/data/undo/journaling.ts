@@ -10,9 +10,8 @@ import { applyChanges } from '../../shared/columns/changes.ts';
 import { storedFields } from '../columns/contents.ts';
 import { changeSchema, readSchema, updateSchema } from '../columns/schemas.ts';
 import { contextOf, isLive } from '../../base/formats/versions.ts';
-import { resolveRecordOrigin } from '../moves/identity.ts';
-import { movePortsOf } from '../moves/ports.ts';
-import { withCounts } from '../moves/reads.ts';
+import { resolveRecordOrigin } from '../moves/index.ts';
+import { withCounts } from '../reads/get.ts';
 import { entryOf, type UndoJournal } from './journal.ts';
 
 type Put = Extract<Command, { readonly kind: 'put' }>;
@@ -29,7 +28,7 @@ export function journalWrites(journal: UndoJournal): EngineStep {
   const replacingOrigin = async (keys: Keys, put: Put, read: ReadOutcome): Promise<string | undefined> => {
     const replaced = read.siblings.find(isLive);
     if (replaced === undefined || !isLive(put) || put.past === undefined || put.past.upper.size === 0) return undefined;
-    const ports = movePortsOf(keys);
+    const ports = keys;
     const origin = await resolveRecordOrigin(ports, put, { past: union(contextOf(read), put.past) });
     return origin === (await resolveRecordOrigin(ports, put, replaced)) ? undefined : origin;
   };

@@ -16,8 +16,7 @@ import { covering, dotOf, hashOfParts, isLive } from '../../base/formats/version
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName, Params } from '../../contract/index.ts';
 import { t } from '../../shared/messages/errors.ts';
-import { movePortsOf } from '../moves/ports.ts';
-import { closingMarks, revivingMarks } from '../moves/write-marks.ts';
+import { closingMarks, revivingMarks } from '../moves/index.ts';
 import { DELETION, dotsOf, hashOfVersion, decodeJournalVersion, storedOf, versionsBefore } from './journal.ts';
 import type { Version, WriteEntry } from './journal.ts';
 
@@ -135,7 +134,7 @@ async function writeVersions(
   };
   let past = unionOf([
     ...[...merged, ...own].map((one) => (isPart(undo, 'base', one) ? covering([one]) : one.past)),
-    ...(deletions.length > 0 ? [await revivingMarks(movePortsOf(keys), name, deletions)] : []),
+    ...(deletions.length > 0 ? [await revivingMarks(keys, name, deletions)] : []),
     closingMarks(contextOfToken(name.bucket, name.key, context ?? '')),
   ]);
   if (base !== undefined && total > 1 && own.length === 0)

@@ -24,11 +24,9 @@ import { changeSchema, readSchema, updateSchema } from '../columns/schemas.ts';
 import { expiredVersions, timeUnderRule } from '../expiry/restored.ts';
 import type { Files } from '../files/files.ts';
 import { isWhole, type Links } from '../links/links.ts';
-import { beforeRelinking } from '../moves/identity.ts';
-import { type MovePorts, movePortsOf } from '../moves/ports.ts';
-import { withCounts } from '../moves/reads.ts';
-import { isLive } from '../../base/formats/versions.ts';
-import { DEPARTED, isDeparture } from '../moves/moving/writes.ts';
+import { beforeRelinking, type MovingKeys, logReturn } from '../moves/index.ts';
+import { withCounts } from '../reads/get.ts';
+import { DEPARTED, isDeparture, isLive } from '../../base/formats/versions.ts';
 import { parseSoleRecord } from '../records/patch.ts';
 import {
   DELETION,
@@ -40,7 +38,6 @@ import {
   versionsBefore,
   type WriteEntry,
 } from './journal.ts';
-import { logReturn } from '../moves/deleted/revive.ts';
 import { findUndoTarget, type Target, writeBack } from './target.ts';
 import { relinkRestored } from './relink.ts';
 import { revertMerge } from './revert-merge.ts';
@@ -84,7 +81,7 @@ export async function revertJournal(ports: UndoPorts, job: Reverted, options: Un
   const { fallback = true, writeId = createWriteId('undo', job.id) } = options;
   const journal = new UndoJournal(job);
   const keys = openKeys(ports.engine, { batched: true, files: ports.files, fallback });
-  const moves = movePortsOf(keys);
+  const moves = keys;
   const undo = { ports: moves, writeId };
   const moved: Move[] = [];
   const rewritten = new Set<string>();
@@ -104,7 +101,7 @@ export async function revertJournal(ports: UndoPorts, job: Reverted, options: Un
   const revert = async (entry: WriteEntry, areFilesDue: boolean): Promise<Result | 'postponed'> => {
     let held: KeyName = entry;
     for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt += 1) {
-      const result: Attempt = await moves.keys.inTurn(held, () => revertAt(held, entry, areFilesDue));
+      const result: Attempt = await moves.inTurn(held, () => revertAt(held, entry, areFilesDue));
       if (typeof result === 'string' || !('movedTo' in result)) return result;
       held = result.movedTo;
     }
@@ -234,7 +231,7 @@ function heldBy(
 /** Whether a rule has deleted the job's value, at a time that the job had written. */
 async function hasExpiredByJob(
   engine: Engine,
-  moves: MovePorts,
+  moves: MovingKeys,
   entry: WriteEntry,
   written: readonly string[],
   { name, siblings }: Target,

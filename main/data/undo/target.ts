@@ -9,26 +9,28 @@ import {
   unionOf,
 } from '../../../p2p/index.ts';
 import { createWriteId, isByUndo, writeKind } from '../../../p2p/write-id.ts';
+import { type Keys, mergesAutomatically } from '../../base/engine/keys.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { isSameKey } from '../../shared/same-key.ts';
+import { contextOf, covering, DEPARTED, dotOf, isLive } from '../../base/formats/versions.ts';
 import {
   hasAnyArrived,
   hasAnyLeft,
   hasDeparted,
   isSharedOrigin,
-  locate,
   movesFrom,
+  locate,
+  folderMarksIn,
   resolveRecordOrigin,
-} from '../moves/identity.ts';
-import { contextOf, covering, dotOf, isLive } from '../../base/formats/versions.ts';
-import { folderMarksIn, marksToRestore, marksToSeparate } from '../moves/write-marks.ts';
-import { isFollowedIn, type MovePorts, stillArriving } from '../moves/ports.ts';
-import { revive } from '../moves/deleted/revive.ts';
-import { DEPARTED } from '../moves/moving/writes.ts';
+  marksToRestore,
+  marksToSeparate,
+  stillArriving,
+  revive,
+} from '../moves/index.ts';
 import { DELETION, hashOfVersion, versionsBefore, type WriteEntry } from './journal.ts';
 
 interface Undo {
-  readonly ports: MovePorts;
+  readonly ports: Keys;
   readonly writeId: string;
 }
 
@@ -96,7 +98,7 @@ async function hasMovedSince(ports: Undo['ports'], entry: WriteEntry, read: Read
 
 /** A creation gets its origin after it is journaled. The oldest version with the job's value shows it. */
 async function createdOrigin(
-  ports: MovePorts,
+  ports: Keys,
   entry: WriteEntry,
   written: readonly string[],
   read: ReadOutcome,
@@ -105,7 +107,7 @@ async function createdOrigin(
   const context = contextOf(read);
   // Most keys still have their first version, and need no further read.
   if (!hasAnyLeft(context) && read.siblings.every((one) => one.isFirst === true)) return undefined;
-  const { versions } = await ports.keys.history(name);
+  const { versions } = await ports.history(name);
   const first = [...read.siblings, ...versions].findLast(
     (one) => written.includes(hashOfVersion(one)) && hasSeen(one.past, entry),
   );
@@ -125,7 +127,7 @@ export async function writeBack(
   const { name, read, siblings, isShared, origin } = target;
   const versions = entry.before.length === 0 ? [DELETION] : versionsBefore(entry);
   const isDeleted = !siblings.some(isLive);
-  const keepsOrigin = origin !== undefined && isFollowedIn(ports, name.bucket);
+  const keepsOrigin = origin !== undefined && mergesAutomatically(ports, name.bucket);
   if (isDeleted && isShared) return keepsOrigin ? revive(ports, name, origin, { contents: versions }) : undefined;
   const id = isDeleted ? createWriteId('revive', writeId) : writeId;
   const over = isShared ? covering(siblings) : contextOf(read);
@@ -139,7 +141,7 @@ export async function writeBack(
   const done = isHalfDone ? siblings.map(hashOfVersion) : [];
   for (const [at, version] of versions.entries())
     if (!done.includes(hashOfVersion(version)))
-      await ports.keys.write({ ...name, ...version, ...causality, writeId: at === 0 ? id : `${id}-${at}` });
+      await ports.write({ ...name, ...version, ...causality, writeId: at === 0 ? id : `${id}-${at}` });
   return name;
 }
 

@@ -26,7 +26,7 @@ import { checkParams, SETTINGS } from '../../base/formats/schemas.ts';
 import type { FileLine } from '../../base/formats/json-lines.ts';
 import { parseLine } from '../../base/formats/json-lines.ts';
 import { ASKED_BUCKET } from '../../data/folders/everywhere.ts';
-import type { KeyLine, LineSibling } from '../../data/moves/backups/backed-up.ts';
+import type { KeyLine, LineSibling } from '../../data/moves/index.ts';
 import { recordLine, type RecordLine } from './record-line.ts';
 import { decodeValue, encodeValue, MOVED_TYPE, toContentType } from '../../base/formats/values.ts';
 import { internalBucket } from '../../base/formats/internal-buckets.ts';

@@ -10,31 +10,31 @@
 import { contextOfToken, covers, foreignContext, isInternalBucket, union } from '../../../p2p/index.ts';
 import type { ImportOutcome, KeyState, ReadSibling } from '../../../p2p/index.ts';
 import { createWriteId, writeKind } from '../../../p2p/write-id.ts';
+import { type Keys, mergesAutomatically } from '../../base/engine/keys.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import type { ImportedRecord, KeyName } from '../../contract/index.ts';
+import { storeSidesForMove } from '../../data/disputes/dispute.ts';
+import { contextOf, covering, DEPARTED, dotOf, hashOfParts, isDeparture, isLive } from '../../base/formats/versions.ts';
 import {
   hasAnyLeft,
   type Located,
   NO_TRACE,
-  resolveRecordOrigin,
   loadHistoryTrail,
-} from '../../data/moves/identity.ts';
-import { contextOf, covering, dotOf, hashOfParts, isLive } from '../../base/formats/versions.ts';
-import { moveKey } from '../../data/moves/moving/move-key.ts';
-import { isFollowedIn, type MovePorts } from '../../data/moves/ports.ts';
-import { DEPARTED, isDeparture } from '../../data/moves/moving/writes.ts';
-import { identityMarks } from '../../data/moves/write-marks.ts';
+  moveKey,
+  resolveRecordOrigin,
+  identityMarks,
+  type BackedUp,
+  type BackupRecords,
+} from '../../data/moves/index.ts';
 import { entryOf, type UndoJournal, type WriteEntry } from '../../data/undo/journal.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import type { KeyLine } from './backup-line.ts';
-import { deletionMarks, originMarks, addBackedUpMovementMarks } from '../../data/moves/backups/backed-up.ts';
-import type { BackedUp, BackupRecords } from '../../data/moves/backups/backed-up.ts';
-import { copyMark, holdsUnmarkedCopy, originalOf } from '../../data/moves/backups/copies.ts';
+import { copyMark, holdsUnmarkedCopy, originalOf } from './copies.ts';
 import { isSameHeldValue } from './overwrite.ts';
 
 export interface KeyImportInit {
   /** Their writes are not journaled. */
-  readonly ports: MovePorts;
+  readonly ports: Keys;
   readonly records: BackupRecords;
   readonly journal: UndoJournal | undefined;
   /** Superseded versions replace their records after the line's import. */
@@ -76,7 +76,7 @@ export async function importKey(init: KeyImportInit, command: KeyLine, defer: De
   if (contextOfToken(bucket, key, context).upper.size === 0) return execute(command);
   const planned = await execute({ ...command, dryRun: true });
   if (planned.written + planned.superseded === 0 || (isInternalBucket(bucket) && planned.written === 0)) return planned;
-  const now = command.isNew === true ? NO_STATE : await unlessUnreachable(ports.keys.read({ bucket, key }));
+  const now = command.isNew === true ? NO_STATE : await unlessUnreachable(ports.read({ bucket, key }));
   // Only a backup can replace a damaged record that no other device has. It has no earlier value to return to.
   if (now === undefined) return execute(command);
   const plans: Plan[] = [];
@@ -195,7 +195,7 @@ async function planLateEdit(
   // Once the departure is collected, no member would carry the edit.
   if (!isLate && (await init.records.movesMissedBy(version)).length > 0 && init.hasOrigins(found.name.bucket))
     return init.restoresSuperseded ? 'superseded' : joinEdits(init, line, version, found);
-  if (!isLate || !isFollowedIn(init.ports, name.bucket)) return undefined;
+  if (!isLate || !mergesAutomatically(init.ports, name.bucket)) return undefined;
   // Members carry this late edit to the record, so an undo finds it there.
   init.onChange({ ...found.name, becomes: 'changed' });
   return { sibling, entry: () => entryFor(init, found.name, found.read, version) };
@@ -205,9 +205,7 @@ async function planLateEdit(
 async function joinEdits(init: KeyImportInit, line: Line, version: BackedUp, found: Found): Promise<Plan> {
   const { ports } = init;
   const { name, sibling } = version;
-  const { versions } = await loadHistoryTrail(ports, found.name, await ports.keys.history(found.name), {
-    withLate: false,
-  });
+  const { versions } = await loadHistoryTrail(ports, found.name, await ports.history(found.name), { withLate: false });
   const own: typeof versions = [...found.siblings, ...versions.filter((one) => one.otherRecord === undefined)];
   const bases = own.filter((one) => isAncestor(one, version));
   const base = bases.find((one) => !bases.some(({ past }) => covers(past, dotOf(one.dot))));
@@ -221,11 +219,11 @@ async function joinEdits(init: KeyImportInit, line: Line, version: BackedUp, fou
     const writeId = hashOfParts(name.bucket, name.key, sibling.dot, sibling.value);
     const over = base === undefined ? identityMarks(covering(found.siblings)) : covering([base]);
     const past = union(
-      base ? await addBackedUpMovementMarks(ports, base.at ?? found.name, version, over) : over,
+      base ? await init.records.addMovementMarks(base.at ?? found.name, version, over) : over,
       copyMark(name, writeId, version.dot),
     );
     await init.journal?.append([await entryFor(init, found.name, found.read, version)]);
-    await ports.keys.write({
+    await ports.write({
       ...(base?.at ?? found.name),
       value: sibling.value,
       contentType: sibling.contentType,
@@ -244,23 +242,26 @@ async function repeatMove(
   found: Found,
 ): Promise<void> {
   const to = { bucket, key };
-  const [source, target] = await Promise.all([ports.keys.read(found.name), ports.keys.read(to)]);
+  const [source, target] = await Promise.all([ports.read(found.name), ports.read(to)]);
   const origins = await Promise.all(
     [...found.siblings, ...source.siblings].map((one) => resolveRecordOrigin(ports, found.name, one)),
   );
   if (!source.siblings.some(isLive)) return;
   const marks = foreignContext(contextOfToken(bucket, key, context));
   if (new Set(origins).size > 1 || target.siblings.some(isLive)) await onMoved(to, found.name);
-  else await ports.keys.inTurn([found.name, to], () => moveKey(ports, found.name, to, { marks }));
+  else
+    await ports.inTurn([found.name, to], () =>
+      moveKey({ ...ports, storeSides: storeSidesForMove }, found.name, to, { marks }),
+    );
 }
 
 /** The backup lacks the line of that key if its deletion was collected, or if it is in another bucket. */
 async function vacate({ ports, journal }: KeyImportInit, { name, siblings: copies }: Found): Promise<void> {
-  const { siblings } = await ports.keys.read(name);
+  const { siblings } = await ports.read(name);
   if (!copies.every(({ dot }) => siblings.some((one) => one.dot === dot))) return;
   await journal?.append([entryOf(name, siblings, DEPARTED)]);
   const writeId = createWriteId('vacate', hashOfParts(...copies.map(({ dot }) => dot)));
-  await ports.keys.write({ ...name, ...DEPARTED, writeId, past: covering(copies) });
+  await ports.write({ ...name, ...DEPARTED, writeId, past: covering(copies) });
 }
 
 async function entryFor(
@@ -287,8 +288,8 @@ async function adaptSiblingToTeam(
   const own = found.state !== 'unknown' && isSameKey(found.name, name) ? found.siblings : [];
   const edits = own.filter((one) => !replaced.includes(one));
   let over = covering(replaced);
-  if (edits.length > 0 && isFollowedIn(ports, name.bucket)) {
-    const { versions } = await ports.keys.history(name);
+  if (edits.length > 0 && mergesAutomatically(ports, name.bucket)) {
+    const { versions } = await ports.history(name);
     over = union(over, covering(versions.filter((one) => isAncestor(one, version))));
   }
   if (isForeign && init.hasOrigins(name.bucket)) {
@@ -296,13 +297,12 @@ async function adaptSiblingToTeam(
     // Without a common ancestor, nothing says which of the backup's movements the team's version includes.
     if (over.upper.size === 0 && live.length > 0) over = identityMarks(covering(live));
     else
-      over = await addBackedUpMovementMarks(
-        ports,
+      over = await init.records.addMovementMarks(
         name,
         version,
-        union(over, await originMarks(ports, command, version, over)),
+        union(over, await init.records.originMarks(command, version, over)),
       );
-    over = union(over, await deletionMarks(ports, version, over));
+    over = union(over, await init.records.deletionMarks(version, over));
   }
   const writeId = sibling.writeId || hashOfParts(sibling.dot, sibling.value);
   return { ...sibling, writeId, past: union(over, copyMark(name, writeId, version.dot)) };

@@ -4,28 +4,26 @@ import type { BucketSettings } from '../../../p2p/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { listPages } from '../../base/engine/every-key.ts';
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
-import { type Keys, openKeys } from '../../base/engine/keys.ts';
+import { type Keys, mergesAutomatically, openKeys } from '../../base/engine/keys.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { COMMENTS_BUCKET, PEOPLE_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { Ids } from '../../data/ids/ids.ts';
-import { hashOfKey } from '../../base/formats/versions.ts';
-import { isFollowedIn, type MovePorts, movePortsOf } from '../../data/moves/ports.ts';
-import { hasAnyLeft, movesTo, resolveRecordOrigin } from '../../data/moves/identity.ts';
-import { isDeparture } from '../../data/moves/moving/writes.ts';
+import { hashOfKey, isDeparture } from '../../base/formats/versions.ts';
+import { movesTo, hasAnyLeft, resolveRecordOrigin } from '../../data/moves/index.ts';
 import { mapLimit } from '../../shared/each-limit.ts';
 import { isRecordId } from '../../shared/record-id.ts';
 import type { ExportedKey, RelatedKey } from './backup-line.ts';
 
 export class LineIdentity {
   readonly #engine: Engine;
-  readonly #ports: MovePorts;
+  readonly #keys: Keys;
   readonly #access: Keys;
   readonly #settings: ReadonlyMap<string, BucketSettings>;
 
   /** @param settings Those of the buckets that had any when the export began. */
   constructor(engine: Engine, settings: ReadonlyMap<string, BucketSettings>) {
     this.#engine = engine;
-    this.#ports = movePortsOf(openKeys(engine));
+    this.#keys = openKeys(engine);
     this.#access = openKeys(engine);
     this.#settings = settings;
   }
@@ -37,10 +35,10 @@ export class LineIdentity {
   async addRecordOrigins(name: KeyName, found: ExportOutcome, withRelated: boolean): Promise<ExportedKey> {
     const { bucket, key } = name;
     if (isInternalBucket(bucket)) return found;
-    const hasOrigins = this.#settings.get(bucket)?.merging === 'auto' && isFollowedIn(this.#ports, bucket);
+    const hasOrigins = this.#settings.get(bucket)?.merging === 'auto' && mergesAutomatically(this.#keys, bucket);
     const siblings = found.siblings.map(async (sibling) => {
       if (!hasOrigins || isDeparture(sibling)) return sibling;
-      const record = await resolveRecordOrigin(this.#ports, name, { past: contextOfToken(bucket, key, sibling.seen) });
+      const record = await resolveRecordOrigin(this.#keys, name, { past: contextOfToken(bucket, key, sibling.seen) });
       return { ...sibling, ...(record !== undefined && { record }) };
     });
     const line = { ...found, siblings: await Promise.all(siblings) };
@@ -54,7 +52,7 @@ export class LineIdentity {
 
   async #related(name: KeyName, found: ExportOutcome, withIds: boolean): Promise<readonly RelatedKey[]> {
     const context = contextOfToken(name.bucket, name.key, found.context);
-    const moves = await movesTo(this.#ports, name, context);
+    const moves = await movesTo(this.#keys, name, context);
     const left = [...moves.map(({ from }) => from), ...(hasAnyLeft(context) ? [name] : [])];
     const logs = await this.#read(MOVES_BUCKET, left.map(hashOfKey));
     const identity = this.#settings.has(COMMENTS_BUCKET) ? await new Ids(this.#engine).identify(name) : undefined;

@@ -11,8 +11,7 @@ import { internalBucket } from '../../base/formats/internal-buckets.ts';
 import { COLUMNS_BUCKET, PARTS_BUCKET } from '../../../p2p/index.ts';
 import { isLive } from '../../base/formats/versions.ts';
 import type { KeyName, OlderItem, OlderItems } from '../../contract/index.ts';
-import { type DerivedFrom, locateVersionRecord } from '../../data/moves/identity.ts';
-import { movePortsOf } from '../../data/moves/ports.ts';
+import { type DerivedFrom, locateVersionRecord } from '../../data/moves/index.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { threadKindOf } from './restored-comments.ts';
 import { type ImportChoice, importLines } from './transfer-import.ts';
@@ -58,7 +57,7 @@ export async function findOlderItems(
 
 /** Whether the record is live in the team, under any key. False if it cannot be read. */
 export async function hasRecord(keys: Keys, { name, past }: DerivedFrom): Promise<boolean> {
-  return (await unlessRefused(locateVersionRecord(movePortsOf(keys), name, { past })))?.found.state === 'live';
+  return (await unlessRefused(locateVersionRecord(keys, name, { past })))?.found.state === 'live';
 }
 
 /** Returns a test for the keys that a restore of these items needs. File parts follow their files without it. */

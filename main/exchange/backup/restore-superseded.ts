@@ -3,18 +3,23 @@ import { randomUUID } from 'node:crypto';
 import { EMPTY_CONTEXT, union, unionOf } from '../../../p2p/index.ts';
 import { writeKind } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
-import { beforeRelinking, locate, type Located } from '../../data/moves/identity.ts';
 import { covering, isLive } from '../../base/formats/versions.ts';
-import { folderMarksIn } from '../../data/moves/write-marks.ts';
-import { isFollowedIn, type MovePorts, stillArriving } from '../../data/moves/ports.ts';
-import { moveUntraced, revive } from '../../data/moves/deleted/revive.ts';
-import { unusedKey } from '../../data/moves/moving/unused-key.ts';
+import {
+  beforeRelinking,
+  locate,
+  type Located,
+  stillArriving,
+  moveUntraced,
+  revive,
+  unusedKey,
+  folderMarksIn,
+  type BackedUp,
+} from '../../data/moves/index.ts';
 import { keyId } from '../../shared/same-key.ts';
 import type { KeyLine } from './backup-line.ts';
-import type { BackedUp } from '../../data/moves/backups/backed-up.ts';
 import type { KeyImportInit } from './key-import.ts';
 import { isSameHeldValue, overwriteFromBackup } from './overwrite.ts';
-import type { Keys } from '../../base/engine/keys.ts';
+import { type Keys, mergesAutomatically } from '../../base/engine/keys.ts';
 
 export interface RestoreSupersededInit extends KeyImportInit {
   /** Journals its writes. */
@@ -39,7 +44,7 @@ export async function restoreSuperseded(
   isForeign: boolean,
 ): Promise<number> {
   const { ports, records } = init;
-  const now = await ports.keys.read({ bucket: line.bucket, key: line.key });
+  const now = await ports.read({ bucket: line.bucket, key: line.key });
   const wanted = new Map<string, readonly Wanted[]>();
   for (const sibling of line.siblings.filter(isLive)) {
     const version = await records.identify(line, sibling, isForeign);
@@ -53,7 +58,7 @@ export async function restoreSuperseded(
     const [first] = group;
     if (first === undefined) continue;
     const write = first.found.state === 'live' ? overwrite : undelete;
-    written += await ports.keys.inTurn(nameOf(first), () => write(init, first, group));
+    written += await ports.inTurn(nameOf(first), () => write(init, first, group));
   }
   return written;
 }
@@ -67,12 +72,13 @@ async function overwrite(init: RestoreSupersededInit, first: Wanted, group: read
   if (own.length === 1 && (own.some(isSame) || (await beforeRelinking(ports, name, own)).some(isSame))) return 0;
   const all = first.found.state === 'unknown' ? [] : first.found.read.siblings;
   const isShared =
-    isFollowedIn(ports, name.bucket) && all.some((one) => isLive(one) && !own.some(({ dot }) => dot === one.dot));
+    mergesAutomatically(ports, name.bucket) &&
+    all.some((one) => isLive(one) && !own.some(({ dot }) => dot === one.dot));
   const written = await overwriteFromBackup(reach, name, values, {
     dryRun,
     keepsAfter,
     // A deletion must not replace an equal write that it has not seen. Only these buckets merge the two writes.
-    ...(isFollowedIn(ports, name.bucket) && { nonce: randomUUID() }),
+    ...(mergesAutomatically(ports, name.bucket) && { nonce: randomUUID() }),
     ...(isShared && { only: covering(own) }),
   });
   if (written > 0) init.onChange({ ...name, becomes: 'earlier' });
@@ -86,7 +92,7 @@ async function undelete(init: RestoreSupersededInit, first: Wanted, group: reado
   const values = group.map((one) => one.version.sibling);
   if (found.state !== 'unknown' && found.siblings.some(({ writtenAt }) => writtenAt > keepsAfter)) return 0;
   let name = nameOf(first);
-  const isTaken = (await ports.keys.read(name)).siblings.some(isLive);
+  const isTaken = (await ports.read(name)).siblings.some(isLive);
   if (version.origin !== undefined && init.hasOrigins(name.bucket)) {
     if (!dryRun) name = await reviveAt(init, { ...name, origin: version.origin }, isTaken, group);
     else if (isTaken) name = await unusedKey(ports, name);
@@ -114,13 +120,11 @@ async function reviveAt(
   const to = isUntraced ? await moveUntraced(ports, name, origin) : name;
   const marks = unionOf(group.flatMap(({ version }) => (version.isForeign ? [] : folderMarksIn(version.past))));
   // An undo deletes the record again, and leaves the writes that gave it a free key.
-  const write: MovePorts['keys']['write'] = (put) =>
+  const write: Keys['write'] = (put) =>
     writeKind(put) === 'revive'
       ? reach.write({ ...put, past: union(put.past ?? EMPTY_CONTEXT, marks) })
-      : ports.keys.write(put);
-  return revive({ ...ports, keys: { ...ports.keys, write } }, to, origin, {
-    contents: group.map(({ version }) => version.sibling),
-  });
+      : ports.write(put);
+  return revive({ ...ports, write }, to, origin, { contents: group.map(({ version }) => version.sibling) });
 }
 
 function nameOf({ version, found }: Wanted): KeyName {

@@ -4,8 +4,8 @@ import type { Engine } from '../../base/engine/engine.ts';
 import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { joinValues, parseThreadKey, type ThreadKey } from '../../data/comments/thread-format.ts';
 import { Registry } from '../../data/ids/registry.ts';
-import { hasDeparted, locate, type Located, NO_TRACE } from '../../data/moves/identity.ts';
 import { isLive } from '../../base/formats/versions.ts';
+import { hasDeparted, locate, type Located, NO_TRACE } from '../../data/moves/index.ts';
 import type { ImportCommand, KeyLine } from './backup-line.ts';
 
 /** Returns `undefined` for read marks, notices and deleted keys. */
@@ -22,7 +22,7 @@ export async function isOfDeparted(engine: Engine, { key }: KeyLine): Promise<bo
 /** Writes a comment, link or state again if it was erased with its record, and the record is back. */
 export async function restoreComment(engine: Engine, { bucket, key, siblings }: KeyLine): Promise<void> {
   const registry = new Registry(engine);
-  const { keys } = registry.ports;
+  const keys = registry.ports;
   const now = await keys.read({ bucket, key });
   const joined = joinValues(
     key,

@@ -1,7 +1,6 @@
 /** Rewrites the links in restored notes to the keys that their targets have now. The journal keeps both lists. */
 import * as v from 'valibot';
 import type { KeyName } from '../../contract/index.ts';
-import { movePortsOf } from '../../data/moves/ports.ts';
 import type { UndoJournal } from '../../data/undo/journal.ts';
 import { relinkRestored } from '../../data/undo/relink.ts';
 import type { UndoPorts } from '../../data/undo/revert.ts';
@@ -26,6 +25,6 @@ export async function repairRestoredLinks({ engine, files, links }: UndoPorts, j
   if (moves.size === 0) return true;
   const written = new Set<string>();
   for await (const entry of journal.entries()) if (entry.kind === 'write') written.add(keyId(entry));
-  const ports = movePortsOf(openKeys(engine, { batched: true, files, journal: journalWrites(journal) }));
-  return relinkRestored(ports, links, [...moves.values()], written);
+  const keys = openKeys(engine, { batched: true, files, journal: journalWrites(journal) });
+  return relinkRestored(keys, links, [...moves.values()], written);
 }

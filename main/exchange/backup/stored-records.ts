@@ -45,7 +45,7 @@ import {
 } from '../../../storage/index.ts';
 import type { DataKey } from '../../../storage/cipher/data-key.ts';
 import { DataFiles } from '../../base/runtime/data-files.ts';
-import { type DerivedFrom, traceDerived } from '../../data/moves/identity.ts';
+import { type DerivedFrom, traceDerived } from '../../data/moves/index.ts';
 import { isBackedUp, keyLine, settingsLine } from './backup-line.ts';
 import { decodeCredentials } from '../../base/device/team-credentials.ts';
 import { STORE_DIR } from '../../base/device/data-dir.ts';

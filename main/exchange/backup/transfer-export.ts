@@ -28,6 +28,7 @@ import { expect, unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { OfflineDeviceCollector } from '../../base/engine/away.ts';
 import { doubtAboutBuckets } from '../../base/engine/unheard.ts';
+import { NoteWalk } from '../../data/moves/index.ts';
 import { keptLines, type KeptSource } from './kept-lines.ts';
 import {
   type ExportedKey,
@@ -55,7 +56,6 @@ import { openKeys } from '../../base/engine/keys.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { isLive } from '../../base/formats/versions.ts';
 import { FOLDER_PROPERTIES } from '../../data/folder-properties/properties.ts';
-import { NoteWalk } from '../../data/moves/backups/note-walk.ts';
 
 /** Keeps the line of a record with very many comments within the limits of an import. */
 const RELATED_MAX = 1_000;

@@ -18,17 +18,16 @@ import type { Engine } from '../../base/engine/engine.ts';
 import { expect } from '../../base/engine/outcomes.ts';
 import { ApiError, errorBody } from '../../contract/api-error.ts';
 import { OfflineDeviceCollector } from '../../base/engine/away.ts';
+import { BackupRecords } from '../../data/moves/index.ts';
 import type { ImportCommand, KeyLine, LineCommand } from './backup-line.ts';
 import { importCommand, isBackedUp, LINE_BYTES_MAX } from './backup-line.ts';
-import { BackupRecords } from '../../data/moves/backups/backed-up.ts';
 import { restoreSuperseded, type RestoreSupersededInit } from './restore-superseded.ts';
 import { type Defer, importKey } from './key-import.ts';
 import { isOfDeparted, restoreComment, threadKindOf } from './restored-comments.ts';
 import { propertyIn } from '../../data/folder-properties/properties.ts';
 import { noteMove } from './restored-links.ts';
 import type { Files } from '../../data/files/files.ts';
-import { isFollowedIn, movePortsOf, withHiddenContexts } from '../../data/moves/ports.ts';
-import { withCounts } from '../../data/moves/reads.ts';
+import { withCounts } from '../../data/reads/get.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
 import { overwriteFromBackup } from './overwrite.ts';
 import { beginBucket } from '../../data/folders/everywhere.ts';
@@ -45,7 +44,7 @@ import { STOPPED } from '../../base/runtime/job.ts';
 import type { UndoJournal } from '../../data/undo/journal.ts';
 import { journalWrites } from '../../data/undo/journaling.ts';
 import { GROUP_BYTES, GROUP_KEYS, groupsOf, UNSIZED_BYTES, UNSIZED_KEYS } from '../../base/engine/groups.ts';
-import { openKeys } from '../../base/engine/keys.ts';
+import { mergesAutomatically, openKeys, withHiddenContexts } from '../../base/engine/keys.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { charsetOf } from '../../shared/type-essence.ts';
 
@@ -433,7 +432,7 @@ class ImportRun {
       return outcome;
     const { bucket, key } = command;
     const brought = await (command.kind === 'record'
-      ? keys.ports.keys.inTurn({ bucket, key }, () => overwriteFromBackup(keys.reach, { bucket, key }, [command], keys))
+      ? keys.ports.inTurn({ bucket, key }, () => overwriteFromBackup(keys.reach, { bucket, key }, [command], keys))
       : restoreSuperseded(keys, command, outcome.isForeign === true));
     if (brought === 0) return outcome;
     if (command.kind === 'record') keys.onChange({ bucket, key, becomes: 'earlier' });
@@ -500,7 +499,7 @@ function keyPorts(engine: Engine, choice: ImportChoice): KeyPorts {
   const { dryRun, journal, files, resumed } = choice;
   const fallback = choice.fallback !== undefined;
   const [reader, writer] = [openKeys(engine), openKeys(engine, { files, fallback })];
-  const ports = movePortsOf({ ...withHiddenContexts(reader), put: writer.put, write: writer.write });
+  const ports = { ...withHiddenContexts(reader), put: writer.put, write: writer.write };
   return {
     ports,
     journal,
@@ -510,8 +509,8 @@ function keyPorts(engine: Engine, choice: ImportChoice): KeyPorts {
     records: new BackupRecords(ports),
     reach: journal === undefined ? writer : openKeys(engine, { files, fallback, journal: journalWrites(journal) }),
     execute: (line) => expectWithRetry(engine, { ...line, ...(fallback && { acceptsStale: true }) }, 'imported'),
-    readCounted: async (name) => withCounts(engine, name, await ports.keys.read(name)),
-    hasOrigins: (bucket) => !isInternalBucket(bucket) && isFollowedIn(ports, bucket),
+    readCounted: async (name) => withCounts(engine, name, await ports.read(name)),
+    hasOrigins: (bucket) => !isInternalBucket(bucket) && mergesAutomatically(ports, bucket),
     onMoved: (from, to) => noteMove(journal, from, to),
   };
 }

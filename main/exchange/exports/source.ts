@@ -19,10 +19,8 @@ import { type Keys, openKeys } from '../../base/engine/keys.ts';
 import type { Files } from '../../data/files/files.ts';
 import { decodeManifest, fileFactsOf, type Manifest } from '../../base/formats/manifest.ts';
 import { everyId } from '../../data/ids/ids.ts';
-import { NoteWalk } from '../../data/moves/backups/note-walk.ts';
-import { resolveRecordOrigin } from '../../data/moves/identity.ts';
-import { movePortsOf } from '../../data/moves/ports.ts';
-import { withCounts } from '../../data/moves/reads.ts';
+import { NoteWalk, resolveRecordOrigin } from '../../data/moves/index.ts';
+import { withCounts } from '../../data/reads/get.ts';
 import { isLive } from '../../base/formats/versions.ts';
 import { hasCode } from '../../shared/reads.ts';
 import type { Clock } from '../../base/runtime/clock.ts';
@@ -213,10 +211,7 @@ export class TeamSource implements ExportSource {
     const needsManifest = isMerged && siblings.some((one) => writeKind(one) !== 'import');
     const origins = new Map<string, string | undefined>();
     for (const one of isMerged ? siblings : [])
-      origins.set(
-        one.dot,
-        await unlessUnreachable(resolveRecordOrigin(movePortsOf(openKeys(this.#access.engine)), name, one)),
-      );
+      origins.set(one.dot, await unlessUnreachable(resolveRecordOrigin(openKeys(this.#access.engine), name, one)));
     return siblings
       .map(asLastChanged)
       .toSorted((a, b) => b.writtenAt - a.writtenAt)

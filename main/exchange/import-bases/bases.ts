@@ -10,17 +10,22 @@ import type { ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
 import { isByUndo } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import { openKeys } from '../../base/engine/keys.ts';
+import { type Keys, mergesAutomatically, openKeys } from '../../base/engine/keys.ts';
 import { UNDO_MS } from '../../base/runtime/jobs.ts';
 import { FOLDER_MOVES_BUCKET, IMPORTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { isKnownEmpty } from '../../data/columns/contents.ts';
 import { FOLDER_MOVE_SCHEMA, type FolderMove } from '../../data/folder-moves/entries.ts';
 import { folderContainsKey, moved } from '../../data/folder-moves/routes.ts';
 import { Ids } from '../../data/ids/ids.ts';
-import { locate, type Located, resolveRecordOrigin } from '../../data/moves/identity.ts';
-import { isFollowedIn, type MovePorts, movePortsOf, stillArriving } from '../../data/moves/ports.ts';
-import { withCounts } from '../../data/moves/reads.ts';
-import { planRevival, type Revival } from '../../data/moves/deleted/revive.ts';
+import {
+  locate,
+  type Located,
+  stillArriving,
+  resolveRecordOrigin,
+  planRevival,
+  type Revival,
+} from '../../data/moves/index.ts';
+import { withCounts } from '../../data/reads/get.ts';
 import { contextOf, hashOfParts, isLive } from '../../base/formats/versions.ts';
 import { hashOfVersion, type WriteEntry } from '../../data/undo/journal.ts';
 import { revertJournal, type UndoOptions, type UndoPorts } from '../../data/undo/revert.ts';
@@ -102,7 +107,7 @@ const FORMER_NAMES_MAX = 64;
 export class ImportBases {
   readonly #engine: Engine;
   readonly #options: BasesOptions;
-  readonly #ports: MovePorts;
+  readonly #keys: Keys;
   readonly #ids: Ids;
   readonly #pages: BasePages;
   readonly #edits: ExportEdits;
@@ -115,7 +120,7 @@ export class ImportBases {
   constructor(engine: Engine, options: BasesOptions) {
     this.#engine = engine;
     this.#options = options;
-    this.#ports = movePortsOf(openKeys(engine, { batched: true, fallback: options.fallback }));
+    this.#keys = openKeys(engine, { batched: true, fallback: options.fallback });
     this.#ids = new Ids(engine);
     this.#pages = new BasePages(engine);
     this.#edits = new ExportEdits(this.#pages);
@@ -137,7 +142,7 @@ export class ImportBases {
   }
 
   #existIn(bucket: string): boolean {
-    return this.#options.source.endsWith('sheet') || isFollowedIn(this.#ports, bucket);
+    return this.#options.source.endsWith('sheet') || mergesAutomatically(this.#keys, bucket);
   }
 
   /** The base of the row `name`, if that was imported as the record `origin`. */
@@ -162,7 +167,7 @@ export class ImportBases {
 
   /** The bucket to which the first of these imported records has moved, if its own is vacated. */
   async resolveHomeBucket(bucket: string, keys: readonly string[]): Promise<string> {
-    for (const key of isFollowedIn(this.#ports, bucket) && (await this.isVacated(bucket)) ? keys : []) {
+    for (const key of mergesAutomatically(this.#keys, bucket) && (await this.isVacated(bucket)) ? keys : []) {
       const found = (await this.#locate({ bucket, key }))?.found;
       if (found?.state === 'live') return found.name.bucket;
     }
@@ -174,7 +179,7 @@ export class ImportBases {
    * @throws ApiError `QUORUM_UNREACHABLE`, also while a move of the record is arriving.
    */
   async find(name: KeyName, incoming: Incoming, exported?: Exported): Promise<Earlier | undefined> {
-    if (!isFollowedIn(this.#ports, name.bucket)) return undefined;
+    if (!mergesAutomatically(this.#keys, name.bucket)) return undefined;
     // An import into another folder makes a copy. Any sheet may be an export, whose key column is optional.
     if (this.#options.source === 'files' || !isSameKey(exported ?? name, name)) return this.#imported(name, incoming);
     if (exported?.record === undefined) return (await this.#imported(name, incoming)) ?? this.#byValue(name, incoming);
@@ -194,7 +199,7 @@ export class ImportBases {
     incoming: Incoming,
     exported: Exported & { readonly record: string },
   ): Promise<Earlier | undefined> {
-    const named = await locateExported(this.#ports, exported);
+    const named = await locateExported(this.#keys, exported);
     if (named?.found.state === 'unknown' && named.found.isArriving) throw stillArriving();
     const isInTeam = named?.found.state === 'live' || named?.found.state === 'deleted';
     const record = isInTeam ? named : ((await this.#findDeletedCopy(name, incoming)) ?? named);
@@ -227,9 +232,9 @@ export class ImportBases {
   /** Lets a record return to its exported key if another file needs the key of its deletion. */
   async #movedBack({ bucket, key }: KeyName, from: KeyName, origin: string): Promise<Earlier | undefined> {
     const name = { bucket, key };
-    const read = await this.#ports.keys.read(name);
-    if (read.siblings.some(isLive) || !isFollowedIn(this.#ports, from.bucket)) return undefined;
-    const revival = await planRevival(this.#ports, { from, to: name }, origin, contextOf(read));
+    const read = await this.#keys.read(name);
+    if (read.siblings.some(isLive) || !mergesAutomatically(this.#keys, from.bucket)) return undefined;
+    const revival = await planRevival(this.#keys, { from, to: name }, origin, contextOf(read));
     return revival && { state: 'returning', origin, name, read, revival };
   }
 
@@ -239,9 +244,9 @@ export class ImportBases {
     const isKnown =
       team === hashOfParts(this.#engine.teamId) ||
       (await this.#ids.listedAt(name)).length > 0 ||
-      (await knownMoves(this.#ports, name)).length > 0;
+      (await knownMoves(this.#keys, name)).length > 0;
     if (!isKnown || !this.areKeptIn(bucket)) return undefined;
-    const read = await this.#ports.keys.read(name);
+    const read = await this.#keys.read(name);
     return read.siblings.some(isLive) ? undefined : { state: 'returning', origin, name, read };
   }
 
@@ -256,7 +261,7 @@ export class ImportBases {
   async #reserve(target: KeyName, file: KeyName, incoming: Incoming): Promise<boolean> {
     if (isSameKey(target, file)) return true;
     const id = keyId(target);
-    if (!isFollowedIn(this.#ports, target.bucket) || (await (this.#names ??= this.#options.names())).has(id))
+    if (!mergesAutomatically(this.#keys, target.bucket) || (await (this.#names ??= this.#options.names())).has(id))
       return false;
     if (await incoming.matchesValue(await this.#valuesAt(file))) return false;
     if (!this.#returning.has(id)) this.#returning.set(id, keyId(file));
@@ -264,7 +269,7 @@ export class ImportBases {
   }
 
   async #byValue({ bucket, key }: KeyName, incoming: Incoming): Promise<Earlier | undefined> {
-    const moved = await locateByValue(this.#ports, { bucket, key }, (versions) => incoming.matchesValue(versions));
+    const moved = await locateByValue(this.#keys, { bucket, key }, (versions) => incoming.matchesValue(versions));
     if (moved?.found.state !== 'live' || (await this.#isClaimed(moved.found.name, moved))) return undefined;
     return this.#live(moved.found, undefined);
   }
@@ -306,7 +311,7 @@ export class ImportBases {
     if (!this.areKeptIn(name.bucket)) return;
     const { bucket, key } = record;
     const past = typeof record.past === 'string' ? contextOfToken(bucket, key, record.past) : record.past;
-    const origin = await resolveRecordOrigin(this.#ports, record, { past });
+    const origin = await resolveRecordOrigin(this.#keys, record, { past });
     if (origin === undefined) return;
     const { bases, unsaved } = await this.#loadCachedBases(name.bucket);
     const known = bases.get(name.key);
@@ -326,7 +331,7 @@ export class ImportBases {
     hashesOf: (base: Hashes, write: Written) => Hashes | Promise<Hashes>,
   ): Promise<void> {
     if (!this.areKeptIn(name.bucket)) return;
-    const { siblings, versions } = await this.#ports.keys.history({ bucket, key });
+    const { siblings, versions } = await this.#keys.history({ bucket, key });
     const all = [...siblings, ...versions];
     const at = all.findIndex((version) => hashOfVersion(version) === hash);
     const [version, previous] = [all[at], all[at + 1]];
@@ -368,7 +373,7 @@ export class ImportBases {
 
   async #locate(name: KeyName): Promise<{ readonly base: Base; readonly found: Located } | undefined> {
     const { bases, undone } = await this.#loadCachedBases(name.bucket);
-    const find = async (base?: Base) => base && { base, found: await locateBase(this.#ports, name.bucket, base) };
+    const find = async (base?: Base) => base && { base, found: await locateBase(this.#keys, name.bucket, base) };
     const undeleted = await find(undone.get(name.key));
     return undeleted?.found.state === 'live' ? undeleted : find(bases.get(name.key));
   }
@@ -396,7 +401,7 @@ export class ImportBases {
   }
 
   async #valuesAt({ bucket, key }: KeyName): Promise<readonly ReadSibling[]> {
-    return (await this.#ports.keys.read({ bucket, key })).siblings.filter(isLive);
+    return (await this.#keys.read({ bucket, key })).siblings.filter(isLive);
   }
 
   #loadCachedBases(bucket: string): Promise<BucketBases> {
@@ -430,7 +435,7 @@ export async function undoImport(
 ): Promise<void> {
   await revertJournal(team, job, options);
   const pages = new BasePages(team.engine);
-  const ports = movePortsOf(openKeys(team.engine, { batched: true }));
+  const ports = openKeys(team.engine, { batched: true });
   const isReverted = (found: Located): boolean =>
     found.state === 'deleted' ||
     (found.state === 'live' && found.siblings.some((one) => isByUndo(one, options.writeId)));
@@ -445,7 +450,7 @@ export async function undoImport(
   }
 }
 
-function locateBase(ports: MovePorts, bucket: string, { key, movedTo, origin }: Base): Promise<Located> {
+function locateBase(ports: Keys, bucket: string, { key, movedTo, origin }: Base): Promise<Located> {
   return locate(ports, { bucket, key, ...movedTo, origin });
 }
 

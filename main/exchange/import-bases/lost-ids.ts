@@ -2,13 +2,13 @@
 import { isLive } from '../../base/formats/versions.ts';
 import type { KeyName } from '../../contract/index.ts';
 import type { Registry } from '../../data/ids/registry.ts';
-import { locate, sightingOf } from '../../data/moves/identity.ts';
+import { locate, sightingOf } from '../../data/moves/index.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 
 /** Gives a row that was written to a key without a tombstone the ids of the records that were deleted there. */
 export async function adoptLostIds(registry: Registry, name: KeyName): Promise<void> {
   for (const { id } of await lostIds(registry, name)) {
-    const read = await registry.ports.keys.read(name);
+    const read = await registry.ports.read(name);
     const live = read.siblings.find(isLive);
     if (live !== undefined) await registry.write(id, sightingOf(name, read, live));
   }

@@ -30,9 +30,9 @@ import type { EncodedManifest } from '../../data/files/uploads.ts';
 import { initializeTitle, readTitle } from '../../data/folders/titles.ts';
 import { Ids } from '../../data/ids/ids.ts';
 import { relink } from '../../data/links/relink.ts';
-import { type MovePorts, movePortsOf } from '../../data/moves/ports.ts';
 import { isLive } from '../../base/formats/versions.ts';
 import { beginBucket } from '../../data/folders/everywhere.ts';
+import type { Revival } from '../../data/moves/index.ts';
 import { dotsOf, entryOf, type JournalEntry, type UndoJournal, type WriteEntry } from '../../data/undo/journal.ts';
 import { declareColumns } from '../../data/undo/journaling.ts';
 import { refuseLater } from '../../data/undo/steps.ts';
@@ -44,7 +44,6 @@ import { descendsFrom, historyAcrossMoves } from '../import-bases/ancestry.ts';
 import type { Base } from '../import-bases/base-pages.ts';
 import { ImportBases, type Sighting } from '../import-bases/bases.ts';
 import { type PreparedWrite, withHeldTargets } from '../import-bases/held-targets.ts';
-import type { Revival } from '../../data/moves/deleted/revive.ts';
 import { returningMarks } from '../import-bases/exported-records.ts';
 import { ImportedFile } from './imported-file.ts';
 import type { Plan, TableStep, ValueStep } from './plan.ts';
@@ -120,7 +119,7 @@ export function runPlan(options: RunOptions): Promise<void> {
 class Run {
   readonly #options: RunOptions;
   readonly #keys: Keys;
-  readonly #ports: MovePorts;
+  readonly #ports: Keys;
   /** A copy from another team has no bases. */
   readonly #bases: ImportBases | undefined;
   /** The columns of vacated buckets. They are declared only if a record is written there. */
@@ -142,7 +141,7 @@ class Run {
     const names = () => options.plan.names();
     this.#bases = keepsExisting ? undefined : new ImportBases(team.engine, { source, fallback, names, writer });
     this.#keys = openKeys(team.engine, { batched: true, files: team.files, fallback });
-    this.#ports = movePortsOf(this.#keys);
+    this.#ports = this.#keys;
   }
 
   async all(): Promise<void> {

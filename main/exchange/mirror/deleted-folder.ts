@@ -81,7 +81,7 @@ export class DeletedFolder {
 
   async #isWrittenSince(key: string, at: number): Promise<boolean> {
     const { bucket, team } = this.#space;
-    const read = await unlessUnreachable(team.moves.keys.read({ bucket, key }));
+    const read = await unlessUnreachable(team.moves.read({ bucket, key }));
     return read?.siblings.some((one) => isLive(one) && one.writtenAt >= at) === true;
   }
 }

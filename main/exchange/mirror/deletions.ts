@@ -1,9 +1,8 @@
 /** Turns missing files into deletions, and decides when they are too many to delete without asking. */
 import { unionOf } from '../../../p2p/index.ts';
 import { GROUP_KEYS } from '../../base/engine/groups.ts';
-import { alignedDeleted } from '../../data/moves/record/counted.ts';
-import { hasDeparted, locate } from '../../data/moves/identity.ts';
 import { covering, isLive } from '../../base/formats/versions.ts';
+import { locate, alignedDeleted, hasDeparted } from '../../data/moves/index.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import type { Change, Entry } from './ledger.ts';
 import { push } from './push.ts';
@@ -92,13 +91,13 @@ export async function undeleteRecent(space: Workspace): Promise<void> {
   const { bucket, team, changed } = space;
   for (const { key } of recentDeletions(space)) {
     const name = { bucket, key };
-    const history = await team.moves.keys.history(name);
+    const history = await team.moves.history(name);
     const { siblings, context } = history;
     const last = (await alignedDeleted(team.moves, name, history)).find(isLive);
     if (last === undefined || siblings.some(isLive)) continue;
     const found = await locate(team.moves, { ...name, context: covering([last]), dot: last.dot });
     if (found.state !== 'deleted' || hasDeparted(found) || !isSameKey(found.name, name)) continue;
-    await team.moves.keys.write({ ...name, value: last.value, contentType: last.contentType, context });
+    await team.moves.write({ ...name, value: last.value, contentType: last.contentType, context });
     changed.add(key);
   }
 }

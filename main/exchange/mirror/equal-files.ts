@@ -9,7 +9,7 @@ import type { Workspace } from './workspace.ts';
 export async function linkIfEqual(space: Workspace, key: string, path: string, stat?: Stat): Promise<boolean> {
   const { bucket, disk, team, ledger, changed } = space;
   if (stat?.kind !== 'file' || ledger.of(key).length > 0) return false;
-  const read = await team.moves.keys.read({ bucket, key }).catch(() => undefined);
+  const read = await team.moves.read({ bucket, key }).catch(() => undefined);
   const hash = await hashOfChunks(disk.read(path)).catch(() => undefined);
   if (read === undefined || hash === undefined) return false;
   const { stamp, id, size } = stat;

@@ -1,6 +1,6 @@
 /** Recognizes the renamed files that have moved with their folder. */
 import { pathOfKey } from '../../base/disk/paths.ts';
-import { isFollowedIn } from '../../data/moves/ports.ts';
+import { mergesAutomatically } from '../../base/engine/keys.ts';
 import type { Entry } from './ledger.ts';
 import { baseNameOf, foldersAbove, parentPathOf } from './names.ts';
 import type { Workspace } from './workspace.ts';
@@ -18,7 +18,7 @@ interface FolderRename extends Prefixes {
 /** The outermost folders that have gone from the disk, and whose files all have one new folder. */
 export function findFolderRenames(space: Workspace, renamed: readonly Entry[]): readonly FolderRename[] {
   const { bucket, team, ledger, tree, folders } = space;
-  if (!isFollowedIn(team.moves, bucket)) return [];
+  if (!mergesAutomatically(team.moves, bucket)) return [];
   const { remaining } = folders;
   const candidates = new Map<string, Prefixes & { readonly entries: Entry[] }>();
   for (const { from, to } of renamed.flatMap(({ key, movesTo = key }) => prefixesOf(key, movesTo)))

@@ -4,8 +4,8 @@ import type { KeyName, MoveItem } from '../../contract/index.ts';
 import type { Files } from '../../data/files/files.ts';
 import type { FolderDeletion } from '../../data/folder-moves/deletions.ts';
 import type { Marks } from '../../data/folder-moves/routes.ts';
-import type { MovePorts } from '../../data/moves/ports.ts';
 import type { Clock } from '../../base/runtime/clock.ts';
+import type { MovingKeys } from '../../data/moves/index.ts';
 
 export interface Stat {
   readonly kind: 'file' | 'folder' | 'other';
@@ -86,7 +86,7 @@ export interface Departure {
 
 export interface Team {
   /** Reads and writes with the offline fallback. */
-  readonly moves: MovePorts;
+  readonly moves: MovingKeys;
   readonly files: Pick<Files, 'read'> & { readonly uploads: Pick<Files['uploads'], 'store'> };
   list(bucket: string): AsyncIterable<{ readonly entries: readonly IndexEntry[]; readonly isWhole: boolean }>;
   /** Merges a key's siblings now, if its bucket allows that and they do not overlap. */

@@ -4,9 +4,8 @@ import { ApiError } from '../../contract/api-error.ts';
 import { pathOfKey } from '../../base/disk/paths.ts';
 import { hashOfBytes } from '../../base/formats/content-hash.ts';
 import { dotOf } from '../../base/formats/versions.ts';
+import { stillArriving, hasDeparted, findMoveSource } from '../../data/moves/index.ts';
 import { t } from '../../shared/messages/mirror.ts';
-import { stillArriving } from '../../data/moves/ports.ts';
-import { hasDeparted, findMoveSource } from '../../data/moves/identity.ts';
 import { planSideFile } from './databases/delivery.ts';
 import { hasOutdatedLog } from './databases/local-changes.ts';
 import { databaseNameOf, findDatabaseOf, SIDE_SUFFIXES } from './databases/side-files.ts';
@@ -82,10 +81,10 @@ export async function pull(space: Workspace, keys: readonly string[], pulling: P
 async function planKeyPull(space: Workspace, key: string, pulling: Pulling): Promise<Plan> {
   const { bucket, team, ledger } = space;
   const name = { bucket, key };
-  let read = await team.moves.keys.read(name);
+  let read = await team.moves.read(name);
   if (read.siblings.length > 1 && read.siblings.some(isVersion)) {
     await team.merge(name);
-    read = await team.moves.keys.read(name);
+    read = await team.moves.read(name);
   }
   const entries = ledger.of(key);
   if (entries.some((entry) => isBehind(bucket, entry, read) || (read.siblings.length === 0 && !isElsewhere(entry))))

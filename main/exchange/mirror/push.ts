@@ -19,13 +19,11 @@ import { exactStat } from '../../base/disk/spelling.ts';
 import { typeOfName } from '../../base/formats/name-type.ts';
 import { toKey } from '../../base/formats/names.ts';
 import { covering, dotOf, hashOfParts, isLive } from '../../base/formats/versions.ts';
+import { hasDeparted, stillArriving, marksWithoutBase } from '../../data/moves/index.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
 import { HISTORY_KEYS } from '../../base/engine/groups.ts';
 import { hashed, hashOfBytes, hashOfChunks } from '../../base/formats/content-hash.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
-import { hasDeparted } from '../../data/moves/identity.ts';
-import { stillArriving } from '../../data/moves/ports.ts';
-import { marksWithoutBase } from '../../data/moves/write-marks.ts';
 import { isPairedType, typeOfSideFile } from './databases/side-files.ts';
 import type { Change, Entry } from './ledger.ts';
 import { findUse, withStaleLocks } from './locks.ts';
@@ -109,7 +107,7 @@ export async function push(space: Workspace, saves: readonly Save[]): Promise<vo
     writes.map(async ({ entry, put, next }): Promise<Change> => {
       const { path, key } = entry;
       try {
-        const context = await team.moves.keys.write({ bucket, key, ...put });
+        const context = await team.moves.write({ bucket, key, ...put });
         unstored.delete(path);
         return next === undefined ? unlinked(space, entry) : { set: [{ ...next, context }] };
       } catch (error) {
@@ -127,7 +125,7 @@ export async function recoverWrites(space: Workspace): Promise<void> {
   const changes: Change[] = [];
   const entries = ledger.entries.filter(({ path, pending }) => pending !== undefined && !unstored.isWaiting(path));
   await eachLimit(entries, HISTORY_KEYS, async ({ pending, ...entry }) => {
-    const history = await team.moves.keys.history({ bucket, key: entry.key }).catch(() => undefined);
+    const history = await team.moves.history({ bucket, key: entry.key }).catch(() => undefined);
     const all = [...(history?.siblings ?? []), ...(history?.versions ?? [])];
     const found = all.filter(({ writeId }) => writeId === pending?.writeId);
     const [version] = found;
@@ -379,7 +377,7 @@ function writeIdOf({ ledger }: Workspace, entry: Entry, stamp: string, value: Ui
 
 /** A write does not depend on the read, which only avoids needless conflicts. */
 function readIfReachable({ bucket, team }: Workspace, key: string): Promise<ReadOutcome | undefined> {
-  return team.moves.keys.read({ bucket, key }).catch(() => undefined);
+  return team.moves.read({ bucket, key }).catch(() => undefined);
 }
 
 function typeOfFile({ path, contentType }: Entry, bytes: Buffer | undefined): string {

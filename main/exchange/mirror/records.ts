@@ -2,10 +2,17 @@
 import { EMPTY_CONTEXT, type CausalContext, type ReadSibling } from '../../../p2p/index.ts';
 import { HISTORY_KEYS } from '../../base/engine/groups.ts';
 import { hashOfBytes } from '../../base/formats/content-hash.ts';
-import { findMoveSource, hasAnyLeft, hasDeparted, locate, type Located } from '../../data/moves/identity.ts';
 import { contextOf } from '../../base/formats/versions.ts';
-import { afterMove, closingMarks } from '../../data/moves/write-marks.ts';
-import type { MovePorts } from '../../data/moves/ports.ts';
+import {
+  findMoveSource,
+  hasAnyLeft,
+  hasDeparted,
+  locate,
+  type Located,
+  type MovingKeys,
+  closingMarks,
+  afterMove,
+} from '../../data/moves/index.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import type { Change, Entry, Gone, MirrorLedger, Swap } from './ledger.ts';
@@ -20,7 +27,7 @@ const REMEMBERED_MS = 30 * 24 * 60 * 60_000;
 
 interface Place {
   readonly bucket: string;
-  readonly team: { readonly moves: MovePorts };
+  readonly team: { readonly moves: MovingKeys };
 }
 
 export function locateEntryRecord({ bucket, team }: Place, entry: Entry): Promise<Located> {
@@ -49,7 +56,7 @@ export async function hasFileAtSource({ bucket, team, ledger }: Workspace, versi
   const from = version.origin === 'moved' ? await findMoveSource(team.moves, version) : undefined;
   const main = from?.bucket === bucket ? ledger.of(from.key).find(({ role }) => role === 'main') : undefined;
   if (main === undefined) return false;
-  const read = await team.moves.keys.read({ bucket, key: main.key });
+  const read = await team.moves.read({ bucket, key: main.key });
   return hasAnyLeft(contextOf(read), contextReplacedBySave(bucket, main));
 }
 
@@ -64,7 +71,7 @@ export function unrelatedEntry(entry: Entry, key: string): Entry {
 }
 
 /** Links all files to the bucket that their records have moved to, in one commit. It touches no file. */
-export async function changeBucket(moves: MovePorts, ledger: MirrorLedger, settings: MirrorSettings): Promise<void> {
+export async function changeBucket(moves: MovingKeys, ledger: MirrorLedger, settings: MirrorSettings): Promise<void> {
   const place = { bucket: ledger.settings.bucket, team: { moves } };
   const follow = async (entry: Entry): Promise<Entry> => {
     const found = await locateEntryRecord(place, entry);

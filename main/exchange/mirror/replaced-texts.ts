@@ -43,7 +43,7 @@ async function findInHistory(
   { bucket, team }: Workspace,
   { key, hash }: Pick<Entry, 'key' | 'hash'>,
 ): Promise<HashedText | null> {
-  const history = await unlessUnreachable(team.moves.keys.history({ bucket, key }));
+  const history = await unlessUnreachable(team.moves.history({ bucket, key }));
   const versions = [...(history?.siblings ?? []), ...(history?.versions ?? [])].filter(isVersion);
   const found = versions.find(({ value }) => hashOfBytes(value) === hash);
   return found === undefined ? null : (hashText(found.value) ?? NO_TEXT);

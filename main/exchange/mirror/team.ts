@@ -8,17 +8,17 @@ import type { Engine } from '../../base/engine/engine.ts';
 import { unlessRefused } from '../../base/engine/outcomes.ts';
 import { listFolderPages } from '../../data/files/local/pages.ts';
 import type { Bulk } from '../../data/bulk/bulk.ts';
-import type { MovePorts } from '../../data/moves/ports.ts';
 import type { FolderDeletions } from '../../data/folder-moves/deletions.ts';
 import type { KnownMoves } from '../../data/folder-moves/folder-moves.ts';
 import type { FolderRemovals } from '../../data/folder-moves/removals.ts';
 import { folderContainsKey } from '../../data/folder-moves/routes.ts';
+import type { MovingKeys } from '../../data/moves/index.ts';
 import type { Team } from './ports.ts';
 import type { LedgerMigration } from './workspace.ts';
 
 export interface MirrorServices extends LedgerMigration {
   readonly engine: Engine;
-  readonly portsOf: (engine: Engine) => MovePorts;
+  readonly portsOf: (engine: Engine) => MovingKeys;
   readonly folderMoves: KnownMoves & {
     readonly removals: Pick<FolderRemovals, 'record' | 'includes'>;
     readonly deletions: Pick<FolderDeletions, 'latest' | 'onRecord'>;

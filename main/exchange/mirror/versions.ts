@@ -2,14 +2,21 @@
 import * as v from 'valibot';
 import { contextOfToken, difference, EMPTY_CONTEXT, union, withoutMarks } from '../../../p2p/index.ts';
 import type { CausalContext, ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
+import { type Keys, mergesAutomatically } from '../../base/engine/keys.ts';
+import { alignedRead, needsAligning } from '../../base/formats/aligning.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { hashOfBytes, hashOfChunks } from '../../base/formats/content-hash.ts';
 import { decodeManifest } from '../../base/formats/manifest.ts';
 import { hasMovements } from '../../base/formats/movements.ts';
-import { alignedRead, marksFor, needsAligning } from '../../data/moves/record/counted.ts';
-import { contextOf, covering, isLive, storedContext, contextJsonReplacer } from '../../base/formats/versions.ts';
-import { isFollowedIn, type MovePorts } from '../../data/moves/ports.ts';
-import { isDeparture } from '../../data/moves/moving/writes.ts';
+import {
+  contextJsonReplacer,
+  contextOf,
+  covering,
+  isDeparture,
+  isLive,
+  storedContext,
+} from '../../base/formats/versions.ts';
+import { counted, marksFor } from '../../data/moves/index.ts';
 import type { Entry, Origin } from './ledger.ts';
 import type { Disk } from './ports.ts';
 
@@ -44,12 +51,13 @@ export function hasUnseenAddition(bucket: string, entry: Entry, { past }: Versio
 }
 
 /** Applies all additions to each sibling and marks them in its past, so that any sibling can resolve the conflict. */
-export async function withAllAdditions(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise<ReadOutcome> {
-  if (!needsAligning(read) || !isFollowedIn(ports, name.bucket)) return read;
-  const siblings = (await alignedRead(ports, name, read)).siblings.map(async ({ version, ...record }) =>
-    isVersion(version)
-      ? { ...version, past: union(version.past, await marksFor(ports, name, version.past, record)) }
-      : version,
+export async function withAllAdditions(keys: Keys, name: KeyName, read: ReadOutcome): Promise<ReadOutcome> {
+  if (!needsAligning(read) || !mergesAutomatically(keys, name.bucket)) return read;
+  const siblings = (await alignedRead(read, counted.bind(undefined, keys, name))).siblings.map(
+    async ({ version, ...record }) =>
+      isVersion(version)
+        ? { ...version, past: union(version.past, await marksFor(keys, name, version.past, record)) }
+        : version,
   );
   return { ...read, siblings: await Promise.all(siblings) };
 }

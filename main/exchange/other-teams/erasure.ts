@@ -2,13 +2,11 @@
 import { covers, type HistoryOutcome, type ReadSibling } from '../../../p2p/index.ts';
 import { ApiError, errorWithPhrase } from '../../contract/api-error.ts';
 import { groupsOf, HISTORY_BYTES } from '../../base/engine/groups.ts';
-import { openKeys } from '../../base/engine/keys.ts';
-import { covering, dotOf, isIn, isLive } from '../../base/formats/versions.ts';
+import { type Keys, openKeys } from '../../base/engine/keys.ts';
+import { covering, dotOf, isDeparture, isIn, isLive } from '../../base/formats/versions.ts';
 import type { KeyFailure } from '../../base/runtime/job-progress.ts';
 import { type JobFolder, STOPPED } from '../../base/runtime/job.ts';
-import { hasDeparted, locate } from '../../data/moves/identity.ts';
-import { isDeparture } from '../../data/moves/moving/writes.ts';
-import { type MovePorts, movePortsOf, stillArriving } from '../../data/moves/ports.ts';
+import { hasDeparted, locate, stillArriving } from '../../data/moves/index.ts';
 import { markersOf } from '../../data/trash/markers.ts';
 import { deletedRecordsIn, type TrashItem } from '../../data/trash/trash-items.ts';
 import { t } from '../../shared/messages/teams.ts';
@@ -30,9 +28,9 @@ export async function eraseMoved(
   signal: AbortSignal,
 ): Promise<{ readonly erased: number; readonly failures: readonly KeyFailure[] }> {
   const { source } = teams;
-  const ports = movePortsOf(openKeys(source.engine, { batched: true }));
+  const keys = openKeys(source.engine, { batched: true });
   const find = (record: MovedRecord): Promise<Finding> =>
-    findErasable(teams, ports, record).catch((error: unknown) => {
+    findErasable(teams, keys, record).catch((error: unknown) => {
       const { code, message, phrase } = errorWithPhrase(error);
       return { key: record.key, error: new ApiError(code, t.phrase('notErased', { reason: phrase ?? message })) };
     });
@@ -50,9 +48,9 @@ export async function eraseMoved(
 }
 
 /** @throws ApiError if erasing would remove something that the target lacks. */
-async function findErasable(teams: MoveTeams, ports: MovePorts, record: MovedRecord): Promise<Finding> {
+async function findErasable(teams: MoveTeams, keys: Keys, record: MovedRecord): Promise<Finding> {
   const name = keyNameOf(record);
-  const history = await ports.keys.history(name);
+  const history = await keys.history(name);
   const { siblings, versions } = history;
   if (siblings.some(({ dot }) => dot === record.dot)) return 'undeleted';
   if (!covers(covering(siblings), dotOf(record.dot)) && isOneOffline(teams.source.engine))
@@ -63,8 +61,8 @@ async function findErasable(teams: MoveTeams, ports: MovePorts, record: MovedRec
   // A history keeps no deletion. Once another record has taken the key, only a mark shows that this one has left.
   const isOwnDeletion = deletion
     ? !hasUnseenEdit(history, deletion)
-    : hasDeparted(await locate(ports, { ...name, origin: record.origin }));
-  const items = isOwnDeletion ? await deletedRecordsIn(ports, name, history) : [];
+    : hasDeparted(await locate(keys, { ...name, origin: record.origin }));
+  const items = isOwnDeletion ? await deletedRecordsIn(keys, name, history) : [];
   const item = items.find(({ dots }) => dots.includes(deletion?.dot ?? record.dot));
   if (item === undefined) throw new ApiError('CHANGED_MEANWHILE', t.phrase('editedMeanwhile'));
   // Without the key's whole move log, the item names no version.

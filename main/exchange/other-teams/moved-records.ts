@@ -11,7 +11,7 @@ import { decodeManifest } from '../../base/formats/manifest.ts';
 import { parseJsonOrNull } from '../../base/formats/parse.ts';
 import { isLive } from '../../base/formats/versions.ts';
 import type { JobFolder } from '../../base/runtime/job.ts';
-import { withCounts } from '../../data/moves/reads.ts';
+import { withCounts } from '../../data/reads/get.ts';
 import { hashOfVersion, type Version } from '../../data/undo/journal.ts';
 import { keyId, keyNameOf } from '../../shared/same-key.ts';
 import type { CopyTeam } from './ports.ts';

@@ -17,7 +17,8 @@ import type { KeyName } from '../../contract/index.ts';
 import { fetchMissed, setUpUsed } from '../../base/engine/fetch-missed.ts';
 import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
-import { openKeys } from '../../base/engine/keys.ts';
+import { mergesAutomatically, openKeys } from '../../base/engine/keys.ts';
+import { resolveRecordOrigin, marksToDepart, stillArriving } from '../../data/moves/index.ts';
 import { isOneOffline } from '../exports/source.ts';
 import { decodeManifest } from '../../base/formats/manifest.ts';
 import { isWrittenByImport } from '../imports/run.ts';
@@ -26,13 +27,9 @@ import { streamed } from '../imports/sources/entry.ts';
 import type { KeyFailure } from '../../base/runtime/job-progress.ts';
 import { isWhole } from '../../data/links/links.ts';
 import { Ids } from '../../data/ids/ids.ts';
-import { resolveRecordOrigin } from '../../data/moves/identity.ts';
-import { contextOf, hashOfParts, isLive } from '../../base/formats/versions.ts';
+import { contextOf, hashOfParts, isDeparture, isLive } from '../../base/formats/versions.ts';
 import type { JobFolder } from '../../base/runtime/job.ts';
-import { isFollowedIn, movePortsOf, stillArriving } from '../../data/moves/ports.ts';
-import { marksToDepart } from '../../data/moves/write-marks.ts';
-import { withCounts } from '../../data/moves/reads.ts';
-import { isDeparture } from '../../data/moves/moving/writes.ts';
+import { withCounts } from '../../data/reads/get.ts';
 import { DELETION, dotsOf, entryOf, hashOfVersion, UndoJournal, type WriteEntry } from '../../data/undo/journal.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { t } from '../../shared/messages/teams.ts';
@@ -77,10 +74,10 @@ export async function removeCopied(init: RemovalInit, keys: readonly CopiedKey[]
     await fetchMissed(source.engine, bucket);
   const comments = await MovedComments.open(source, target, job);
   const here = openKeys(source.engine, { batched: true });
-  const ports = movePortsOf(here);
+  const ports = here;
   const there = openKeys(target.engine, { batched: true });
   const [sourceIds, targetIds] = [new Ids(source.engine), new Ids(target.engine)];
-  const merging = keys.filter(({ bucket }) => isFollowedIn(ports, bucket));
+  const merging = keys.filter(({ bucket }) => mergesAutomatically(ports, bucket));
   const linked = new Set((merging.length === 0 ? [] : await source.links.linkedAmong(merging)).map(keyId));
 
   const prepare = async ({ role, ...name }: CopiedKey): Promise<Deletion | Removal> => {
@@ -110,7 +107,7 @@ export async function removeCopied(init: RemovalInit, keys: readonly CopiedKey[]
       entry: { ...entryOf(name, counted.siblings, DELETION), dots: dotsOf(read.siblings.filter(isLive)) },
       context: read.context,
       writeId,
-      past: isFollowedIn(ports, name.bucket) ? await marksToDepart(ports, name, contextOf(read)) : EMPTY_CONTEXT,
+      past: mergesAutomatically(ports, name.bucket) ? await marksToDepart(ports, name, contextOf(read)) : EMPTY_CONTEXT,
       moved:
         origin === undefined
           ? undefined

@@ -3,16 +3,14 @@ import { writeKind } from '../../../p2p/write-id.ts';
 import { ApiError, errorWithPhrase } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { groupsOf, HISTORY_BYTES, UNSIZED_BYTES } from '../../base/engine/groups.ts';
-import { openKeys } from '../../base/engine/keys.ts';
+import { type Keys, mergesAutomatically, openKeys } from '../../base/engine/keys.ts';
 import { decodeManifest } from '../../base/formats/manifest.ts';
 import { covering, isLive } from '../../base/formats/versions.ts';
 import type { JobFolder } from '../../base/runtime/job.ts';
 import { undeleteVersions } from '../../data/bulk/undeletion.ts';
 import { Ids } from '../../data/ids/ids.ts';
-import { revive } from '../../data/moves/deleted/revive.ts';
-import { locate, locateVersionRecord, resolveRecordOrigin } from '../../data/moves/identity.ts';
-import { isFollowedIn, type MovePorts, movePortsOf } from '../../data/moves/ports.ts';
-import { withCounts } from '../../data/moves/reads.ts';
+import { revive, locateVersionRecord, locate, resolveRecordOrigin } from '../../data/moves/index.ts';
+import { withCounts } from '../../data/reads/get.ts';
 import { UndoJournal, type Version } from '../../data/undo/journal.ts';
 import { t } from '../../shared/messages/teams.ts';
 import { isSameKey, keyId, keyNameOf } from '../../shared/same-key.ts';
@@ -42,7 +40,7 @@ export async function restoreRemoved(
 ): Promise<ReadonlyMap<string, KeyName>> {
   const { engine, files } = source;
   // The journal may have a file whose parts were collected since.
-  const ports = movePortsOf(openKeys(engine, { batched: true, files }));
+  const ports = openKeys(engine, { batched: true, files });
   const journal = new UndoJournal(job);
   const steps = new Map<string, Step>();
   for await (const entry of journal.entries()) {
@@ -84,7 +82,7 @@ export async function restoreRemoved(
 }
 
 /** Returns `undefined` if neither team has the record as it was moved. The step reads it again, to bound memory. */
-async function planCopyBack(teams: Teams, ports: MovePorts, record: MovedRecord): Promise<Step | undefined> {
+async function planCopyBack(teams: Teams, ports: Keys, record: MovedRecord): Promise<Step | undefined> {
   const { target } = teams;
   const name = keyNameOf(record);
   const { found } = await locateVersionRecord(ports, name, { past: covering([]) }, record.origin);
@@ -92,7 +90,7 @@ async function planCopyBack(teams: Teams, ports: MovePorts, record: MovedRecord)
   if ((await readAsMoved(target, record)) === undefined) return undefined;
   const at = found.state === 'unknown' ? name : found.name;
   const restore = async (): Promise<KeyName | undefined> => {
-    if (!isFollowedIn(ports, at.bucket) && (await ports.keys.read(at)).siblings.some(isLive)) return at;
+    if (!mergesAutomatically(ports, at.bucket) && (await ports.read(at)).siblings.some(isLive)) return at;
     const content = await readAsMoved(target, record);
     if (content === undefined) throw new ApiError('NOT_FOUND', t.phrase('missingInTarget'));
     const revived = await revive(ports, at, record.origin, { contents: [await copyBack(teams, at, content)] });
@@ -117,12 +115,12 @@ function contentGone({ engine, name: team }: CopyTeam, { key }: MovedRecord): Ap
 
 /** Returns `undefined` if it has undeleted the record at `name`. */
 async function restoreKey(
-  ports: MovePorts,
+  ports: Keys,
   journal: UndoJournal,
   name: KeyName,
   dots: readonly string[],
 ): Promise<KeyName | undefined> {
-  const { siblings, versions } = await ports.keys.history(name);
+  const { siblings, versions } = await ports.history(name);
   const version = versions.find(({ dot }) => dots.includes(dot)) ?? siblings.find((one) => writeKind(one) === 'depart');
   const found = version && (await locate(ports, { ...name, context: covering([version]), dot: version.dot }));
   if (found?.state === 'live') return found.name;

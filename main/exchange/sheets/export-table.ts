@@ -5,18 +5,16 @@
  */
 import { deserialize, serialize } from 'node:v8';
 import { constants, deflateRawSync, inflateRawSync } from 'node:zlib';
+import { isDeletion } from '../../base/formats/versions.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { OfflineDeviceCollector } from '../../base/engine/away.ts';
 import { excusingSignedOff } from '../../base/engine/signed-off.ts';
 import { everyKey, listIndexPages, readKeysInGroups, type Walk } from '../../base/engine/every-key.ts';
 import { createYielder, expectWithRetry } from '../../base/engine/backoff.ts';
+import { resolveRecordOrigin, NoteWalk } from '../../data/moves/index.ts';
 import { isJsonType } from '../../shared/type-essence.ts';
 import { encodeValue } from '../../base/formats/values.ts';
-import { resolveRecordOrigin } from '../../data/moves/identity.ts';
-import { movePortsOf } from '../../data/moves/ports.ts';
-import { isDeletion } from '../../data/moves/moving/writes.ts';
-import { NoteWalk } from '../../data/moves/backups/note-walk.ts';
-import { withCounts } from '../../data/moves/reads.ts';
+import { withCounts } from '../../data/reads/get.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import type { ListOutcome, ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
 
@@ -171,7 +169,7 @@ export async function exportTable(
   const sources = new TableSources(engine, bucket, specs, reader, { mayRead });
   const declared = new ExportColumns(specs, sources, chosen, titles === true);
   const keyCells = new KeyCells(declared.shown, titles === true);
-  const ports = movePortsOf(reach);
+  const ports = reach;
   const bases = base === true ? new ExportBases(engine.teamId, declared.shown) : undefined;
   const ownColumns = Number(keyCells.needsIds) + Number(bases !== undefined);
   const isUndeclared = (field: string): boolean => !declared.fields.has(field) && chosen?.includes(field) !== false;

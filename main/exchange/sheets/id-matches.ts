@@ -1,9 +1,9 @@
 /** Finds the records of the rows that have an id (`row-ids.ts`), and decides which of them get a new title. */
+import type { Keys } from '../../base/engine/keys.ts';
 import { errorWithPhrase } from '../../contract/api-error.ts';
 import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
 import { toKey } from '../../base/formats/names.ts';
-import { locate } from '../../data/moves/identity.ts';
-import { type MovePorts, stillArriving } from '../../data/moves/ports.ts';
+import { locate, stillArriving } from '../../data/moves/index.ts';
 import { groupBy } from '../../shared/group-by.ts';
 import { retitledRow, type RowTitles, shownTitle, SUFFIX } from '../../shared/meaning/rows.ts';
 import { t } from '../../shared/messages/sheets.ts';
@@ -15,7 +15,7 @@ import type { RowMatch } from './tally.ts';
 import { readingsOfCell, readingsOfText } from './text-readings.ts';
 
 interface IdContext {
-  readonly ports: MovePorts;
+  readonly ports: Keys;
   readonly bucket: string;
   readonly stored: RowTitles;
   /** The file's column with the titles. */

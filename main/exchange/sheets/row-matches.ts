@@ -22,7 +22,6 @@ import type { Keys } from '../../base/engine/keys.ts';
 import { isLive } from '../../base/formats/versions.ts';
 import { savedFile, savedValueOrUndefined } from '../../base/runtime/saved.ts';
 import type { DataFiles } from '../../base/runtime/data-files.ts';
-import { movePortsOf } from '../../data/moves/ports.ts';
 import { groupBy } from '../../shared/group-by.ts';
 import {
   hiddenSuffix,
@@ -125,7 +124,7 @@ async function matchRows(table: KeyedTable, context: MatchContext): Promise<read
   const mayDouble = rowIds !== undefined || (table.isExport ? table.rows.some(isAdded) : titleField !== undefined);
   if (titles !== true && asNew !== true && !hasInnerLinks && !mayDouble) return [];
   const stored = await context.loadRowTitles(bucket);
-  const ports = movePortsOf(reach);
+  const ports = reach;
   const byId =
     rowIds === undefined || asNew === true
       ? []

@@ -11,8 +11,7 @@ import { applyNameEdit, NAME_EDIT, type NamePorts, reversed, withNameEdits } fro
 import type { FolderMoves } from '../../data/folder-moves/folder-moves.ts';
 import type { Links } from '../../data/links/links.ts';
 import { relinkMoved } from '../../data/links/relink-moved.ts';
-import { locate } from '../../data/moves/identity.ts';
-import { type MovePorts, stillArriving } from '../../data/moves/ports.ts';
+import { locate, type MovingKeys, stillArriving } from '../../data/moves/index.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { isSameKey } from '../../shared/same-key.ts';
@@ -38,7 +37,7 @@ export interface Renamed {
 
 export interface RenamePorts extends Pick<NamePorts, 'rows'> {
   readonly engine: Engine;
-  readonly moves: MovePorts;
+  readonly moves: MovingKeys;
   readonly links: Pick<Links, 'planRelink'>;
   readonly folderMoves: Pick<FolderMoves, 'renameMarks'>;
 }
@@ -67,7 +66,7 @@ async function moveAll(ports: RenamePorts, { signal }: RenamingJob, renames: rea
   await eachLimit(renames, UNSIZED_KEYS, async (one) => {
     if (signal.aborted) return;
     try {
-      const error = await ports.moves.keys.inTurn([one.from, one.to], async () => {
+      const error = await ports.moves.inTurn([one.from, one.to], async () => {
         await moveRecord(ports, one);
         return applyNameEdit(ports.moves, one.to, one.nameEdit);
       });

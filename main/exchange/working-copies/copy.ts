@@ -12,8 +12,8 @@ import { createWriteId } from '../../../p2p/write-id.ts';
 import { ApiError, fromDiskError } from '../../contract/api-error.ts';
 import type { ErrorCode, WorkingCopy } from '../../contract/index.ts';
 import { checkFileSize } from '../../data/files/uploads.ts';
-import { unusedKey } from '../../data/moves/moving/unused-key.ts';
 import { hashOfParts } from '../../base/formats/versions.ts';
+import { unusedKey } from '../../data/moves/index.ts';
 import { t } from '../../shared/messages/editing.ts';
 import { hasCode } from '../../shared/reads.ts';
 import { isSameKey } from '../../shared/same-key.ts';
@@ -244,7 +244,7 @@ export class Copy {
     );
     await this.#requireInTeam();
     await this.#ports.persist();
-    const written = await moves.keys
+    const written = await moves
       .write({ ...name, value, contentType, context, past, writeId })
       .catch(async (error: unknown) => {
         if (REFUSED.some((code) => hasCode(error, code))) await this.#note({ pending: undefined });

@@ -264,7 +264,7 @@ function onlyVersionOf({ siblings }: Checkout['read']): Checkout['version'] {
 
 /** While the owners of a key are offline, this device's local copy of the key answers. */
 async function readToOpen({ engine, moves }: EditingTeam, name: KeyName): Promise<ReadOutcome> {
-  const read = await unlessUnreachable(moves.keys.read(name));
+  const read = await unlessUnreachable(moves.read(name));
   if (read !== undefined && (read.siblings.length > 0 || read.away === undefined)) return read;
   return execute(engine, { kind: 'get', ...name, r: 'one' }, 'read').catch((error: unknown) => {
     if (read === undefined) throw error;

@@ -1,13 +1,12 @@
 /** Runs `keepBoth` as a job, which continues after a crash. Its undo restores the conflict. */
 import * as v from 'valibot';
 import { createWriteId, writeKind } from '../../../p2p/write-id.ts';
+import type { Keys } from '../../base/engine/keys.ts';
 import type { KeyName, Result } from '../../contract/index.ts';
 import { type JobProgress, NO_PROGRESS, PROGRESS } from '../../base/runtime/job-progress.ts';
 import type { Job, JobKind } from '../../base/runtime/job.ts';
 import type { JobRunner } from '../../base/runtime/jobs.ts';
-import { movesFrom, NO_JOB } from '../../data/moves/identity.ts';
-import { rejoinRecord } from '../../data/moves/moving/move-key.ts';
-import type { MovePorts } from '../../data/moves/ports.ts';
+import { type MovingKeys, rejoinRecords } from '../../data/moves/index.ts';
 import { hashOfVersion, UndoJournal } from '../../data/undo/journal.ts';
 import { revertMerge } from '../../data/undo/revert-merge.ts';
 import { revertJournal, type UndoPorts } from '../../data/undo/revert.ts';
@@ -20,7 +19,7 @@ interface State extends KeepBoth, JobProgress {
 }
 
 interface Ports extends UndoPorts {
-  readonly moves: MovePorts;
+  readonly moves: MovingKeys;
 }
 
 export type KeepBothJobs = JobRunner<State>;
@@ -44,7 +43,7 @@ export function keepBothKind(ports: Ports): JobKind<State> {
     // A request waits for each job, so the limits on requests apply.
     limits: { running: Infinity },
     describe: ({ state }) => ({ kind: 'keep-both', items: [nameOf(state)], details: { keys: state.keys } }),
-    run: (job) => ports.moves.keys.inTurn(nameOf(job.state), () => run(ports, job)),
+    run: (job) => ports.moves.inTurn(nameOf(job.state), () => run(ports, job)),
     hasChanged: ({ hasBegun }) => hasBegun,
     undo: (job) => undo(ports, job),
   };
@@ -66,7 +65,7 @@ async function run({ engine, moves }: Ports, job: Job<State>): Promise<void> {
   const name = nameOf(job.state);
   let { others } = job.state;
   if (hasBegun) {
-    const { siblings } = await moves.keys.read(name);
+    const { siblings } = await moves.read(name);
     others = others?.filter((other) => siblings.some((one) => one.dot === other));
   }
   job.signal.throwIfAborted();
@@ -90,19 +89,17 @@ async function undo(ports: Ports, job: Job<State>): Promise<void> {
   const { moves } = ports;
   const { others = [], keys } = job.state;
   const name = nameOf(job.state);
-  if ((await moves.keys.inTurn(name, () => restoreCopied(moves, job))) === 'kept')
+  if ((await moves.inTurn(name, () => restoreCopied(moves, job))) === 'kept')
     return job.report({ kept: keys.length + 1 });
   job.report({ kept: 0 });
   await revertJournal(ports, job);
-  for (const move of await movesFrom(moves, name)) {
-    if (move.folder !== NO_JOB || !move.versions.some((dot) => others.includes(dot))) continue;
-    const isBack = await moves.keys.inTurn([name, move.to], () => rejoinRecord(moves, move));
+  for await (const isBack of rejoinRecords(moves, name, others)) {
     const { done, total, kept = 0 } = job.state;
     job.report({ done: done + 1, total: total + 1, kept: kept + Number(!isBack) });
   }
 }
 
-async function restoreCopied({ keys }: MovePorts, job: Job<State>): Promise<'reverted' | 'kept'> {
+async function restoreCopied(keys: Keys, job: Job<State>): Promise<'reverted' | 'kept'> {
   for await (const entry of new UndoJournal(job).entries()) {
     if (entry.kind !== 'write' || entry.merge === undefined) continue;
     // After a move away from the key, a member writes the kept version again.

@@ -1,22 +1,25 @@
 /** Resolves a conflict by giving versions keys of their own. A large file's new key refers to the same parts. */
 import { asLastChanged, type ReadSibling } from '../../../p2p/index.ts';
 import { writeKind } from '../../../p2p/write-id.ts';
+import type { Keys } from '../../base/engine/keys.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { splitExtension } from '../../base/formats/name-type.ts';
 import { hasSameValue } from '../../base/formats/values.ts';
-import { unusedKey } from '../../data/moves/moving/unused-key.ts';
-import { alignedApart } from '../../data/moves/record/counted.ts';
-import { readSides } from '../../data/moves/disputes/dispute.ts';
-import { followAndSeparate, separateRecord } from '../../data/moves/moving/move-key.ts';
+import { readSides } from '../../data/disputes/dispute.ts';
 import { covering, isLive } from '../../base/formats/versions.ts';
-import type { MovePorts } from '../../data/moves/ports.ts';
-import { stepWriteId } from '../../data/moves/moving/writes.ts';
-import { withCounts } from '../../data/moves/reads.ts';
+import {
+  unusedKey,
+  alignedApart,
+  followAndSeparate,
+  separateRecord,
+  stepWriteId,
+  replaceVersions,
+} from '../../data/moves/index.ts';
+import { withCounts } from '../../data/reads/get.ts';
 import { entryOf, type WriteEntry } from '../../data/undo/journal.ts';
 import { describeMerge } from '../../data/undo/revert-merge.ts';
 import { t } from '../../shared/messages/errors.ts';
-import { replaceVersions } from '../../data/moves/proofs/replace.ts';
 
 export interface KeepBoth extends KeyName {
   readonly dot: string;
@@ -41,12 +44,12 @@ export interface KeepBothObserver {
  * @throws ApiError `CHANGED_MEANWHILE` if a named version is no longer a sibling.
  */
 export async function keepBoth(
-  ports: MovePorts,
+  ports: Keys,
   { dot, others, ...name }: KeepBoth,
   writerOf: (member: string) => string,
   observer?: KeepBothObserver,
 ): Promise<readonly string[]> {
-  const read = await ports.keys.read(name);
+  const read = await ports.read(name);
   const sides = await readSides(ports, name, read);
   const siblings = sides ?? read.siblings;
   const kept = siblings.find((one) => one.dot === dot && isLive(one));
@@ -79,7 +82,7 @@ export async function keepBoth(
   const replaced = [kept, ...rest.filter((one) => !moved.includes(one))];
   if (replaced.length > 1) {
     const id = replaced.map((one) => one.dot);
-    const { base, isBaseOld } = await withCounts(ports.keys.engine, name, read);
+    const { base, isBaseOld } = await withCounts(ports.engine, name, read);
     // An undo writes the last version over the result, so that one continues the record.
     const before = [...copied.toReversed(), ...replaced.filter((one) => !isLive(one))];
     await observer?.journal({
@@ -91,13 +94,13 @@ export async function keepBoth(
     await replaceVersions(ports, { name, siblings: shown }, contentOf(own), step, { kind: 'copied', copies: copied });
   }
   // A move leaves its deletion beside the kept version.
-  if (moved.length > 0) await followAndSeparate(ports, name, await ports.keys.read(name));
+  if (moved.length > 0) await followAndSeparate(ports, name, await ports.read(name));
   return keys;
 }
 
 /** Reuses the key of a copy that an undo has deleted. */
 async function writeCopy(
-  ports: MovePorts,
+  ports: Keys,
   wanted: KeyName,
   version: ReadSibling,
   observer?: KeepBothObserver,
@@ -106,7 +109,7 @@ async function writeCopy(
   const copy = await unusedKey(ports, wanted, (found) =>
     found.every((one) => hasSameValue(one, version) || isUndone(one)),
   );
-  const { siblings } = await ports.keys.read(copy);
+  const { siblings } = await ports.read(copy);
   const undone = siblings.filter(isUndone);
   await observer?.journal(entryOf(copy, undone, version));
   await replaceVersions(ports, { name: copy, siblings }, contentOf(version), {

@@ -2,14 +2,14 @@
 import type { Engine } from '../../base/engine/engine.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import type { Files } from '../../data/files/files.ts';
-import type { MovePorts } from '../../data/moves/ports.ts';
+import type { MovingKeys } from '../../data/moves/index.ts';
 import type { Presence } from './presence.ts';
 
 export interface EditingTeam {
   readonly id: string;
   readonly engine: Engine;
   /** Reads and writes with the offline fallback, and protects the parts of the files that it writes. */
-  readonly moves: MovePorts;
+  readonly moves: MovingKeys;
   readonly files: Pick<Files, 'read' | 'uploads'>;
   readonly presence: Pick<Presence, 'publish'>;
 }

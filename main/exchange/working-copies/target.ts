@@ -9,12 +9,11 @@ import {
   type ReadSibling,
 } from '../../../p2p/index.ts';
 import { writeKind } from '../../../p2p/write-id.ts';
+import type { Keys } from '../../base/engine/keys.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
-import { hasDeparted, locate } from '../../data/moves/identity.ts';
 import { covering, dotOf } from '../../base/formats/versions.ts';
-import type { MovePorts } from '../../data/moves/ports.ts';
+import { hasDeparted, locate, afterMove } from '../../data/moves/index.ts';
 import type { CopyRecord } from './journal.ts';
-import { afterMove } from '../../data/moves/write-marks.ts';
 
 type Origin = Pick<CopyRecord, 'name' | 'context' | 'seen' | 'base'>;
 
@@ -28,30 +27,28 @@ export interface Target extends Omit<Origin, 'base'> {
  * is only extended by siblings with the very value that the copy continues, which a move or a choice has written again.
  */
 export async function resolveSaveTarget(
-  ports: MovePorts,
+  keys: Keys,
   { name, context, seen, base }: Origin,
 ): Promise<Target | 'departed'> {
   const isBase = ({ value }: ReadSibling): boolean => value !== undefined && hashOfValue(value) === base;
   const ref = { ...name, context: union(seen, contextOfToken(name.bucket, name.key, context)) };
   const here = { name, context, seen, past: seen };
-  const found = await unlessUnreachable(locate(ports, ref));
+  const found = await unlessUnreachable(locate(keys, ref));
   if (found === undefined || found.state === 'unknown') return here;
   if (hasDeparted(found)) return 'departed';
-  const moved = await afterMove(ports, { ...ref, isBase }, found);
+  const moved = await afterMove(keys, { ...ref, isBase }, found);
   if (moved === undefined) return { ...here, past: union(seen, covering(found.siblings.filter(isBase))) };
   // The last save may still be at the old key as a late edit. The next save replaces it there, and follows in its place.
-  const isLate = (await ports.keys.read(name)).siblings.some(
-    (one) => isBase(one) && covers(ref.context, dotOf(one.dot)),
-  );
+  const isLate = (await keys.read(name)).siblings.some((one) => isBase(one) && covers(ref.context, dotOf(one.dot)));
   return isLate ? here : { ...moved, context: '', seen: moved.past };
 }
 
 /** Whether a record that had departed is back. Without origins, a new record at its key is `live` too. */
-export async function hasReturned(ports: MovePorts, { name, context, seen, base }: Origin): Promise<boolean> {
+export async function hasReturned(keys: Keys, { name, context, seen, base }: Origin): Promise<boolean> {
   const known = union(seen, contextOfToken(name.bucket, name.key, context));
-  const found = await locate(ports, { ...name, context: known });
+  const found = await locate(keys, { ...name, context: known });
   if (found.state !== 'live') return false;
-  const { versions } = await ports.keys.history(found.name);
+  const { versions } = await keys.history(found.name);
   return [...found.siblings, ...versions].some(
     ({ value, dot, writeId }) =>
       !covers(known, dotOf(dot)) && (writeKind({ writeId }) === 'revive' || (value && hashOfValue(value) === base)),
@@ -59,8 +56,8 @@ export async function hasReturned(ports: MovePorts, { name, context, seen, base 
 }
 
 /** The context of a write that is still a sibling; empty otherwise. */
-export async function contextOfWrite(ports: MovePorts, { name }: Origin, writeId: string): Promise<CausalContext> {
-  const read = await ports.keys.read(name).catch(() => undefined);
+export async function contextOfWrite(keys: Keys, { name }: Origin, writeId: string): Promise<CausalContext> {
+  const read = await keys.read(name).catch(() => undefined);
   return read === undefined ? EMPTY_CONTEXT : covering(read.siblings.filter((one) => one.writeId === writeId));
 }
 

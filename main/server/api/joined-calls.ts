@@ -10,7 +10,7 @@ import { checkContext, checkParams, checkWriteId, optional } from '../../base/fo
 import { decodeValue, toContentType } from '../../base/formats/values.ts';
 import { ApiError, httpErrorBody, statusOf } from '../../contract/api-error.ts';
 import type { JoinedAnswer, JoinedCall } from '../../contract/index.ts';
-import { withoutHiddenKeys } from '../../data/moves/hidden.ts';
+import { withoutHiddenKeys } from '../../data/reads/within-grant.ts';
 import { missingKey } from '../../data/records/missing-key.ts';
 import { rethrowWithAdvice } from '../../data/records/quorum-advice.ts';
 import { JOINED_CALLS_MAX, SEND_SINGLY } from '../../shared/joined-calls.ts';

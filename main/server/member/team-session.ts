@@ -7,10 +7,12 @@ import { readLocalSchema } from '../../data/columns/schemas.ts';
 import { SCHEMAS } from '../../data/columns/schema-registers.ts';
 import { reportComments } from '../../data/comments/events.ts';
 import { Counts } from '../../data/counts/counts.ts';
+import { storeSidesForMove } from '../../data/disputes/dispute.ts';
 import { startExpiry } from '../../data/expiry/passes.ts';
 import type { ExpiryPorts } from '../../data/expiry/scan.ts';
 import { RULES } from '../../data/expiry/rules.ts';
 import { beginTable } from '../../data/folders/made-folders.ts';
+import { type MovingKeys, startRepairs } from '../../data/moves/index.ts';
 import { FileTexts } from '../../exchange/file-text/file-texts.ts';
 import { Collector } from '../../data/files/collector.ts';
 import { roomForFiles } from '../../data/files/disk-room.ts';
@@ -34,10 +36,7 @@ import { type KeepBothJobs, keepBothKind } from '../../exchange/working-copies/k
 import { Presence } from '../../exchange/working-copies/presence.ts';
 import { Mirrors } from '../../exchange/mirror/mirrors.ts';
 import { sharedFollowing } from '../../base/engine/shared-following.ts';
-import { trackFailedProofs } from '../../data/moves/proofs/failures.ts';
-import { awaitDeletedVersions } from '../../data/moves/deleted/awaited.ts';
-import { followLateDeletions } from '../../data/moves/late/late-deletions.ts';
-import { type MovePorts, movePortsOf } from '../../data/moves/ports.ts';
+import { trackFailedProofs } from '../../base/engine/failed-proofs.ts';
 import { LocalFiles } from '../../data/files/local/local-files.ts';
 import { Parts as FileParts } from '../../data/files/parts.ts';
 import { UnreplicatedFiles } from '../../data/files/unreplicated-files.ts';
@@ -95,7 +94,7 @@ export interface TeamSession extends OpenTeam {
   readonly phoneOrders: PhoneOrders;
   readonly local: LocalFiles;
   readonly merging: Pick<AutoMerge, 'merge'>;
-  readonly moves: MovePorts;
+  readonly moves: MovingKeys;
   readonly folderMoves: FolderMoves;
   readonly forwarder: Pick<Forwarder, 'follow'>;
   readonly jobs: Jobs;
@@ -184,12 +183,11 @@ async function startRecords(scope: Scope, parts: WithEngines) {
     self,
     catchUp,
   });
-  const basicPortsOf = (one: Engine) => ({ ...movePortsOf(openKeys(one, { files })), self });
-  const awaitDeleted = await awaitDeletedVersions(scope, store, basicPortsOf(engine));
-  const portsOf = (one: Engine) => ({ ...basicPortsOf(one), awaitDeleted });
+  const keysOf = (one: Engine) => ({ ...openKeys(one, { files }), self, storeSides: storeSidesForMove });
+  const awaitDeleted = await startRepairs(scope, { engine, store, keys: keysOf(engine), self });
+  const portsOf = (one: Engine) => ({ ...keysOf(one), awaitDeleted });
   const moves = portsOf(engine);
   const merging = new AutoMerge(scope, { engine, moves, isPaused: () => isReader(engine), self });
-  await followLateDeletions(scope, { engine, store, moves, self });
   const rows = new RowCache(scope, { engine, store, ownership: membership.ownership });
   const links = new Links({
     engine,

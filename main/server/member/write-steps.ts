@@ -7,7 +7,7 @@ import type { FolderMoves } from '../../data/folder-moves/folder-moves.ts';
 import { markMovedFolders } from '../../data/folder-moves/marking.ts';
 import type { NoticeSender } from '../../data/inbox/notice-sender.ts';
 import { reportLinkWrites, type WriteListeners } from '../../data/links/late-links.ts';
-import { markOrigins } from '../../data/moves/record/births.ts';
+import { markOrigins } from '../../data/moves/index.ts';
 
 /** The parts of a session that the steps use. */
 export interface StepParts {

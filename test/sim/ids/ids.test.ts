@@ -190,7 +190,7 @@ async function findAfterLateList({ isArrivalIgnored = false } = {}): Promise<str
     await team.run(15_000);
     if (value !== undefined && isArrivalIgnored) for (const { handlers } of [ada, ben]) handlers.clear();
     const list = { bucket: IDS_BUCKET, key: listKeyOf(nameOf('a')), contentType: 'text/plain' };
-    await team.finish(team.portsOf('ada').keys.write({ ...list, value }));
+    await team.finish(team.portsOf('ada').write({ ...list, value }));
   };
   await writeList(undefined);
   await ada.move('ac', 'bare');

@@ -57,7 +57,7 @@ export class Device {
 
   /** `undefined` deletes. */
   async write(key: string, text: string | undefined, isBlind = false): Promise<void> {
-    const { keys } = this.#team.portsOf(this.#name);
+    const keys = this.#team.portsOf(this.#name);
     const context = isBlind ? '' : (await this.#team.finish(keys.read(nameOf(key)))).context;
     const content =
       text === undefined
@@ -68,7 +68,7 @@ export class Device {
 
   /** The live values of a key. */
   async read(key: string): Promise<readonly string[]> {
-    const { siblings } = await this.#team.finish(this.#team.portsOf(this.#name).keys.read(nameOf(key)));
+    const { siblings } = await this.#team.finish(this.#team.portsOf(this.#name).read(nameOf(key)));
     return siblings.filter(isLive).map(textOf);
   }
 
@@ -98,7 +98,7 @@ export class Device {
   }
 
   async forgetMoves(): Promise<void> {
-    const { keys } = this.#team.portsOf(this.#name);
+    const keys = this.#team.portsOf(this.#name);
     for (const title of TITLES) {
       const name = { bucket: MOVES_BUCKET, key: logOf(nameOf(title)) };
       const { context } = await this.#team.finish(keys.read(name));

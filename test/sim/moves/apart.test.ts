@@ -6,13 +6,12 @@ import type { KeyName } from '../../../main/contract/index.ts';
 import { followMoves } from '../../../main/data/moves/late/follow.ts';
 import { resolveLog } from '../../../main/data/moves/late/rivals.ts';
 import { keepTitle } from '../../../main/data/moves/moving/keep-title.ts';
-import { DELETED_CONTENT } from '../../../main/data/moves/moving/writes.ts';
 import { moveKey } from '../../../main/data/moves/moving/move-key.ts';
 import { movedTo, findRivalMoveTarget, loadHistoryTrail } from '../../../main/data/moves/lookup/trail.ts';
 import { Acts, type VersionAt, writesOf } from '../../../main/data/moves/record/acts.ts';
 import { arrivalsIn, departureMark, logOf } from '../../../main/data/moves/record/marks.ts';
 import { ABANDONED_MS, readMoves } from '../../../main/data/moves/record/move-log.ts';
-import { covering, hashOfParts, isIn, isLive } from '../../../main/base/formats/versions.ts';
+import { covering, DELETED_CONTENT, hashOfParts, isIn, isLive } from '../../../main/base/formats/versions.ts';
 import { MOVES_BUCKET, type ReadOutcome } from '../../../p2p/index.ts';
 import { writeKind } from '../../../p2p/write-id.ts';
 import { apart, Desk, lettersOf, SCAN_MS, spread } from './desk.ts';
@@ -63,7 +62,7 @@ for (const isBlind of [false, true]) {
       await other.write('a', '12Y');
     });
     assert.deepEqual(titles, { a: '456', b: '789', c: '12Y' });
-    const history = await team.finish(ben.ports.keys.history(nameOf('a')));
+    const history = await team.finish(ben.ports.history(nameOf('a')));
     const { versions } = await team.finish(loadHistoryTrail(ben.ports, nameOf('a'), history));
     assert.deepEqual(new Set(versions.map(lettersOf)), new Set(['456']));
   });
@@ -128,7 +127,7 @@ test('a repeated move makes no second copy while the log entry is still arriving
   const [ada, ben] = [new Desk(team, 'ada'), new Desk(team, 'ben')];
   await team.run(2_000);
   await ada.write('a', '123');
-  const { keys } = ben.ports;
+  const keys = ben.ports;
   const source = await ben.read('a');
   const log = await team.finish(keys.read({ bucket: MOVES_BUCKET, key: logOf(nameOf('a')) }));
   await ada.move('ac cd');
@@ -139,7 +138,7 @@ test('a repeated move makes no second copy while the log entry is still arriving
   const read: typeof keys.read = async (name) => outdated.get(name.key) ?? keys.read(name);
   // A device that never had the first copy does not recognize its write id either.
   const write: typeof keys.write = (put) => keys.write({ ...put, writeId: `${put.writeId}-again` });
-  await team.finish(moveKey({ ...ben.ports, keys: { ...keys, read, write } }, nameOf('a'), nameOf('c')));
+  await team.finish(moveKey({ ...keys, read, write }, nameOf('a'), nameOf('c')));
   await team.run(40_000);
   const letters = async (key: string) => (await ada.read(key)).siblings.filter(isLive).map(lettersOf);
   assert.deepEqual([await letters('a'), await letters('c'), await letters('d')], [[], [], ['123']]);
@@ -151,7 +150,7 @@ for (const fault of ['is unreadable', 'lacks its entry', 'lacks its entry after 
     const ada = new Desk(team, 'ada');
     await team.run(2_000);
     await ada.write('a', '123');
-    const { keys } = ada.ports;
+    const keys = ada.ports;
     const empty = await team.finish(keys.read({ bucket: MOVES_BUCKET, key: logOf(nameOf('a')) }));
     await ada.move('ac');
     await ada.write('a', '456');
@@ -163,7 +162,7 @@ for (const fault of ['is unreadable', 'lacks its entry', 'lacks its entry after 
       logReads += 1;
       return fault === 'lacks its entry' || logReads > 1 ? empty : keys.read(name);
     };
-    const move = moveKey({ ...ada.ports, keys: { ...keys, read } }, nameOf('a'), nameOf('d'));
+    const move = moveKey({ ...keys, read }, nameOf('a'), nameOf('d'));
     await assert.rejects(team.finish(move), { code: 'QUORUM_UNREACHABLE' });
     await ada.move('ad');
     assert.deepEqual(await ada.originsAt('d'), origins);
@@ -173,7 +172,8 @@ test('a move stops waiting for a log entry that no device has, or that is long o
   const team = new MoveTeam({ members: 2 });
   const ada = new Desk(team, 'ada');
   await team.run(2_000);
-  const { keys, clock } = ada.ports;
+  const keys = ada.ports;
+  const { clock } = keys;
   const content = { value: Buffer.from(spread('123')), contentType: 'text/markdown' };
   for (const key of ['a', 'b'])
     await team.finish(keys.write({ ...nameOf(key), ...content, past: departureMark({ id: hashOfParts(key) }) }));
@@ -201,7 +201,7 @@ test('a retried edit follows a record that returns to the key of the edit withou
   const withoutEdit = await ada.read('c');
   const edit = { ...nameOf('a'), value: Buffer.from(spread('12Y')), contentType: 'text/markdown', context };
   const heal = team.sim.network.block([['ada', 'ben']]);
-  await team.finish(Promise.all([ada, ben].map(({ ports }) => ports.keys.write({ ...edit, writeId: 'edit' }))));
+  await team.finish(Promise.all([ada, ben].map(({ ports }) => ports.write({ ...edit, writeId: 'edit' }))));
   heal();
   await team.run(40_000);
   await ada.moveAfterReading({ c: withoutEdit }, 'c', 'a');
@@ -242,9 +242,9 @@ for (const isOutdated of [false, true])
   test(`an edit of joined copies is replaced only by its merge, ${isOutdated ? 'after an outdated read' : 'beside another edit'}`, async () => {
     let ignored: string = MOVES_BUCKET;
     const { team, ben } = await apart(moveBothToC, { defect: { ignores: ({ bucket }) => bucket === ignored } });
-    const [c, { keys }] = [nameOf('c'), ben.ports];
+    const [c, keys] = [nameOf('c'), ben.ports];
     const follow = (first: ReadOutcome, changed: Partial<typeof keys> = {}) =>
-      team.finish(followMoves({ ...ben.ports, keys: { ...keys, ...changed } }, c, first));
+      team.finish(followMoves({ ...keys, ...changed }, c, first));
     const copies = await ben.read('c');
     ignored = c.bucket;
     await team.run(SCAN_MS);
@@ -282,7 +282,7 @@ for (const [edit, expected] of [
       },
       { defect: { ignores: ({ bucket }) => ignored.includes(bucket) } },
     );
-    const { keys } = ben.ports;
+    const keys = ben.ports;
     const log = await team.finish(keys.read({ bucket: MOVES_BUCKET, key: logOf(nameOf('a')) }));
     const before = new Map([
       ['c', await ben.read('c')],
@@ -295,7 +295,7 @@ for (const [edit, expected] of [
         const place = arrivalsIn(covering([...before.values()].flatMap(({ siblings }) => siblings)));
         return { isLive: true, place: place.find(({ id }) => id === arrival.id), overruled: [] };
       });
-      await team.finish(resolveLog({ ...ben.ports, keys: { ...keys, read } }, logOf(nameOf('a')), log));
+      await team.finish(resolveLog({ ...keys, read }, logOf(nameOf('a')), log));
       mock.restore();
     }
     const shown = async (): Promise<readonly string[]> => {
@@ -326,7 +326,7 @@ test('an edit beside its deletion does not absorb another note that moved with i
   t.mock.method(Acts.prototype, 'basesOf', (_: VersionAt, other: VersionAt) => [other]);
   const past = covering((await ada.read('c')).siblings.filter((one) => lettersOf(one) === '123'));
   for (const content of [{ value: Buffer.from(spread('12X')), contentType: 'text/markdown' }, DELETED_CONTENT])
-    await team.finish(ben.ports.keys.write({ ...nameOf('c'), ...content, past }));
+    await team.finish(ben.ports.write({ ...nameOf('c'), ...content, past }));
   await team.run(40_000);
   assert.deepEqual((await ben.read('c')).siblings.filter(isLive).map(lettersOf).sort(), ['12X', '456']);
 });
@@ -336,12 +336,12 @@ test('in a last-writer-wins bucket, a write during the move reaches the new key'
   const ada = new Desk(team, 'ada');
   await team.run(2_000);
   await ada.write('a', '123');
-  const { keys } = ada.ports;
+  const keys = ada.ports;
   const write: typeof keys.write = async (put) => {
     if (put.key === 'a') await keys.write({ ...nameOf('a'), value: Buffer.from('456'), contentType: 'text/plain' });
     return keys.write(put);
   };
-  const ports = { ...ada.ports, keys: { ...keys, write } };
+  const ports = { ...keys, write };
   await team.finish(moveKey(ports, nameOf('a'), nameOf('c')));
   assert.deepEqual((await ada.read('c')).siblings.map(lettersOf), ['456']);
 });
@@ -368,7 +368,7 @@ for (const isEdited of [false, true])
     );
     const { siblings } = await reader.read('c');
     assert.deepEqual(siblings.map(writeKind), ['follow']);
-    const { versions } = await team.finish(reader.ports.keys.history(nameOf('a')));
+    const { versions } = await team.finish(reader.ports.history(nameOf('a')));
     const departure = { ...writesOf(nameOf('a'), versions.at(-1)!), hasLeft: true };
     const acts = await team.finish(Acts.read(reader.ports, [writesOf(nameOf('c'), siblings[0]!)]));
     assert.equal(acts?.survives(nameOf('c'), siblings[0]!, [departure]), isEdited);

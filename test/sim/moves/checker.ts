@@ -1,9 +1,8 @@
 /** The invariants of moves, checked once the faults have ended. */
 import { logOf } from '../../../main/data/moves/record/marks.ts';
 import { replacedAt } from '../../../main/data/moves/deleted/deleted-records.ts';
-import { isLateEdit } from '../../../main/data/moves/late/late-edits.ts';
-import { isLive, latestVersions } from '../../../main/base/formats/versions.ts';
-import { isDeletion, isDeparture } from '../../../main/data/moves/moving/writes.ts';
+import { isLateEdit } from '../../../main/data/records/late-edits.ts';
+import { isDeletion, isDeparture, isLive, latestVersions } from '../../../main/base/formats/versions.ts';
 import { MOVES_BUCKET, type ReadSibling } from '../../../p2p/index.ts';
 import { demand } from '../checkers/violation.ts';
 import { textOf, type MoveTeam } from './team.ts';
@@ -65,7 +64,7 @@ async function stateOf(team: MoveTeam, isLeft: boolean): Promise<State | string>
 export async function readTrash(team: MoveTeam, state: State): Promise<readonly ReadSibling[]> {
   const [ports, trash] = [team.portsOf('ada'), new Array<ReadSibling>()];
   for (const [title, siblings] of state) {
-    const history = await team.finish(ports.keys.history(nameOf(title)));
+    const history = await team.finish(ports.history(nameOf(title)));
     if (siblings.some(isDeletion) && !siblings.some(isLive)) trash.push(...latestVersions(history.versions));
     trash.push(...(await team.finish(replacedAt(ports, nameOf(title), history))).map(({ last }) => last));
   }

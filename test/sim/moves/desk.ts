@@ -30,7 +30,7 @@ export class Desk {
   }
 
   read(key: string): Promise<ReadOutcome> {
-    return this.#team.finish(this.ports.keys.read(nameOf(key)));
+    return this.#team.finish(this.ports.read(nameOf(key)));
   }
 
   /** `undefined` deletes. */
@@ -43,7 +43,7 @@ export class Desk {
       letters === undefined
         ? { value: undefined, contentType: '' }
         : { value: Buffer.from(spread(letters)), contentType: 'text/markdown' };
-    await this.#team.finish(this.ports.keys.write({ ...nameOf(key), ...content, context }));
+    await this.#team.finish(this.ports.write({ ...nameOf(key), ...content, context }));
   }
 
   /** Moves along a path such as `ab bc`. */
@@ -54,16 +54,16 @@ export class Desk {
 
   /** Moves like a device that has only these states of some keys. */
   moveAfterReading(outdated: Readonly<Record<string, ReadOutcome>>, from: string, to: string): Promise<void> {
-    const { keys } = this.ports;
+    const keys = this.ports;
     const read: typeof keys.read = async (name) => outdated[name.key] ?? keys.read(name);
-    return this.#team.finish(moveKey({ ...this.ports, keys: { ...keys, read } }, nameOf(from), nameOf(to)));
+    return this.#team.finish(moveKey({ ...keys, read }, nameOf(from), nameOf(to)));
   }
 
   /** Follows the moves of a key, and stops after the first write. */
   async followOneWrite(key: string): Promise<void> {
-    const { keys } = this.ports;
+    const keys = this.ports;
     const write: typeof keys.write = (put) => keys.write(put).then(() => Promise.reject(new Error('stopped')));
-    const following = followMoves({ ...this.ports, keys: { ...keys, write } }, nameOf(key), await this.read(key));
+    const following = followMoves({ ...keys, write }, nameOf(key), await this.read(key));
     await assert.rejects(this.#team.finish(following), /stopped/);
   }
 

@@ -1,10 +1,9 @@
 /** A wrong inference ends in a visible conflict or duplicate, and loses no text. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { covering } from '../../../main/base/formats/versions.ts';
-import { isLateEdit } from '../../../main/data/moves/late/late-edits.ts';
+import { covering, DEPARTED } from '../../../main/base/formats/versions.ts';
+import { isLateEdit } from '../../../main/data/records/late-edits.ts';
 import { moveKey } from '../../../main/data/moves/moving/move-key.ts';
-import { DEPARTED } from '../../../main/data/moves/moving/writes.ts';
 import { type Proof, SAME } from '../../../main/data/moves/proofs/proof.ts';
 import { replaceVersions } from '../../../main/data/moves/proofs/replace.ts';
 import { Acts, type VersionAt } from '../../../main/data/moves/record/acts.ts';
@@ -99,7 +98,7 @@ test('after a failed proof, an edit stays at its old key if the new bucket keeps
   await team.finish(moveKey(ada.ports, nameOf('a'), to));
   await ada.writeOver('a', '12Y', unmoved);
   await assertAtRest(team, 'merged');
-  const [left, moved] = [await ada.read('a'), await team.finish(ada.ports.keys.read(to))];
+  const [left, moved] = [await ada.read('a'), await team.finish(ada.ports.read(to))];
   assert.deepEqual([left.siblings.map(lettersOf).sort(), moved.siblings.map(lettersOf)], [['-', '12Y'], ['123']]);
   assert.equal(await team.finish(isLateEdit(ada.ports, nameOf('a'), left)), false);
 });

@@ -13,7 +13,7 @@ import { QUIET, type SimOptions } from '../plans/options.ts';
 import { Simulator, UNWATCHED } from '../world/simulator.ts';
 import { systemClock } from '../../../main/base/runtime/clock.ts';
 import { INTERNAL_BUCKETS } from '../../../main/base/formats/internal-buckets.ts';
-import { trackFailedProofs } from '../../../main/data/moves/proofs/failures.ts';
+import { trackFailedProofs } from '../../../main/base/engine/failed-proofs.ts';
 
 export const BUCKET = 'notes';
 export const LWW_BUCKET = 'cache';
@@ -170,14 +170,13 @@ export class MoveTeam {
       this.#options.print?.(`${queue.nowMs.toFixed()} ${name} ${key}: the proof "${proof}" fails`);
     });
     const ports: CountPorts = {
-      keys: openKeys({
+      ...openKeys({
         execute,
         clock: { ...systemClock, nowMs },
         keyOrder: new KeyOrder(),
         bucketSettings,
         failedProofs,
       }),
-      bucketSettings,
       clock: { ...systemClock, wallMs: () => member.now().wallMs },
       self: name,
       store: {

@@ -32,7 +32,7 @@ export class Users {
   async perform(action: Action, member: string, random: SeededRandom): Promise<void> {
     this.busy += 1;
     try {
-      const { keys } = this.#team.portsOf(member);
+      const keys = this.#team.portsOf(member);
       const names = TITLES.map(nameOf);
       const reads = await Promise.all(names.map((name) => keys.read(name)));
       const used = names.filter((_, at) => reads[at]?.siblings.some(isLive));
@@ -57,7 +57,7 @@ export class Users {
 
   /** @param isBlind Writes without a context, as a program may. */
   async create(member: string, name: KeyName, isBlind: boolean): Promise<void> {
-    const { keys } = this.#team.portsOf(member);
+    const keys = this.#team.portsOf(member);
     const { siblings, context } = await keys.read(name);
     // A write over a user's deletion continues the deleted note, as an undelete does.
     if (siblings.some(({ origin, value }) => value !== undefined || origin !== 'moved')) return;
@@ -69,7 +69,7 @@ export class Users {
 
   /** The user reads, thinks, and saves with the context of that read. */
   async #edit(member: string, name: KeyName, random: SeededRandom): Promise<void> {
-    const { keys } = this.#team.portsOf(member);
+    const keys = this.#team.portsOf(member);
     const { siblings, context } = await keys.read(name);
     const [note, ...others] = siblings;
     if (note === undefined || !isLive(note) || others.length > 0) return;
@@ -85,7 +85,7 @@ export class Users {
   }
 
   async #delete(member: string, name: KeyName): Promise<void> {
-    const { keys } = this.#team.portsOf(member);
+    const keys = this.#team.portsOf(member);
     const { siblings, context } = await keys.read(name);
     if (!siblings.some(isLive)) return;
     for (const mark of siblings.flatMap((sibling) => marksIn(textOf(sibling)))) this.deleted.add(mark);

@@ -1,7 +1,7 @@
 /** Runs one seed of counts, and checks that at rest each count is the sum of its changes. */
-import { aligned, counted, type Counted } from '../../../main/data/moves/record/counted.ts';
-import { isLive } from '../../../main/base/formats/versions.ts';
-import { isDeparture } from '../../../main/data/moves/moving/writes.ts';
+import { aligned, type Counted } from '../../../main/base/formats/aligning.ts';
+import { counted } from '../../../main/data/moves/record/counted.ts';
+import { isDeparture, isLive } from '../../../main/base/formats/versions.ts';
 import { drawFaults } from '../plans/fault-draws.ts';
 import { Faults } from '../world/faults.ts';
 import { MoveTeam, type TeamOptions } from '../moves/team.ts';

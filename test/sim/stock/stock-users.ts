@@ -75,7 +75,7 @@ export class StockUsers {
 
   async create(member: string, name: KeyName): Promise<void> {
     const ports = this.#team.portsOf(member);
-    const { keys } = ports;
+    const keys = ports;
     const { siblings, context } = await keys.read(name);
     if (siblings.some(isLive)) return;
     // Records that are created at one title at the same time are one record.
@@ -86,7 +86,7 @@ export class StockUsers {
   }
 
   async #readAll(member: string): Promise<readonly { readonly name: KeyName; readonly read: ReadOutcome }[]> {
-    const { keys } = this.#team.portsOf(member);
+    const keys = this.#team.portsOf(member);
     return Promise.all(TITLES.map(nameOf).map(async (name) => ({ name, read: await keys.read(name) })));
   }
 
@@ -126,15 +126,13 @@ export class StockUsers {
     change.firstAt ??= at;
     if (at !== change.firstAt && this.created.indexOf(record) !== this.created.lastIndexOf(record)) return false;
     const additions = [{ field: 'stock', amount: { units: BigInt(sign * 5 ** place), scale: 0 } }];
-    await ports.keys.write(
-      await prepareAddition(ports, found.name, found.read, { additions, writeId: `add-${place}` }),
-    );
+    await ports.write(await prepareAddition(ports, found.name, found.read, { additions, writeId: `add-${place}` }));
     return true;
   }
 
   /** The user reads, thinks, and saves the whole record with the context of that read. */
   async #edit(member: string, name: KeyName, { siblings, context }: ReadOutcome, random: SeededRandom): Promise<void> {
-    const { keys } = this.#team.portsOf(member);
+    const keys = this.#team.portsOf(member);
     const [version, ...others] = siblings;
     if (version === undefined || !isLive(version) || others.length > 0) return;
     const serial = (this.#serial += 1);

@@ -38,9 +38,13 @@ test('no two features import each other, directly or through others', () => {
   );
 });
 
-test('only the move code and the format of counts use the engine’s decoder of marks', () => {
+test('only the move code and the formats of counts and amendments use the engine’s decoder of marks', () => {
   const users = memberFilesWith(/\bmarkEntries\b/).filter((file) => !/^main\/data\/(?:folder-)?moves\//.test(file));
-  assert.deepEqual(users, ['main/base/formats/movements.ts']);
+  assert.deepEqual(users, [
+    'main/base/formats/amendments.ts',
+    'main/base/formats/movements.ts',
+    'main/data/disputes/patch-marks.ts',
+  ]);
 });
 
 test('no feature tests the text of a write id', () => {

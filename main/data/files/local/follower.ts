@@ -10,10 +10,9 @@ import { openKeys } from '../../../base/engine/keys.ts';
 import type { KeyEngine } from '../../../base/engine/steps.ts';
 import { isFileType } from '../../../base/formats/manifest.ts';
 import { contextOf, dotOf, isLive } from '../../../base/formats/versions.ts';
-import { movePortsOf } from '../../moves/ports.ts';
-import { movedTo } from '../../moves/identity.ts';
 import type { Scope } from '../../../base/runtime/scope.ts';
 import { keyId } from '../../../shared/same-key.ts';
+import { movedTo } from '../../moves/index.ts';
 import { KeyQueue, type Progress } from './key-queue.ts';
 import type { Choices } from './choices.ts';
 import { keyHeadOf, indexEntryOfHead } from './key-copy.ts';
@@ -210,7 +209,7 @@ export class LocalCopyFollower {
   async #followMove({ bucket, key, isWanted }: Refresh, read: ReadOutcome, movesLeft: number): Promise<Progress> {
     const { engine, copies, choices } = this.#init;
     const from = { bucket, key };
-    const to = await movedTo(movePortsOf(openKeys(engine)), from, read);
+    const to = await movedTo(openKeys(engine), from, read);
     if (to === undefined) return 'done';
     if (choices.keptAs(from) === 'file') {
       await choices.set({ bucket: to.bucket, key: to.key }, true);

@@ -12,15 +12,15 @@ import {
   VACATED,
 } from '../../../../p2p/index.ts';
 import type { CausalContext, Command, Dot, ReadOutcome } from '../../../../p2p/index.ts';
+import { type Keys, mergesAutomatically } from '../../../base/engine/keys.ts';
 import { movementMarksOf, type Movements, movementsIn } from '../../../base/formats/movements.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import { isSetUp } from '../../../base/engine/internal-buckets.ts';
-import { hasAnyLeft, hasDeparted } from '../identity.ts';
-import { isDeparture } from '../moving/writes.ts';
+import { hasAnyLeft, hasDeparted } from '../lookup/identity.ts';
 import { movesUpTo } from '../lookup/earlier.ts';
 import { HOPS_MAX, Lineage } from '../record/lineage.ts';
 import { locate, type Located } from '../lookup/locate.ts';
-import { contextOf, dotOf, isLive } from '../../../base/formats/versions.ts';
+import { contextOf, dotOf, hasMark, isDeparture, isLive } from '../../../base/formats/versions.ts';
 import {
   arrivalMark,
   arrivalsIn,
@@ -30,12 +30,10 @@ import {
   departuresIn,
   furtherOriginMark,
   hasLeftTeam,
-  hasMark,
   logOf,
   originMark,
 } from '../record/marks.ts';
 import { EMPTY_LOG, logIn, type Move, type MoveLog, readLog } from '../record/move-log.ts';
-import { isFollowedIn, type MovePorts } from '../ports.ts';
 import {
   birthMarks,
   knownLineage,
@@ -79,14 +77,14 @@ export interface BackedUp {
 const LOG_BYTES_MAX = 64 * 1024 * 1024;
 
 export class BackupRecords {
-  readonly #ports: MovePorts;
+  readonly #keys: Keys;
   /** The backup's move logs, cached because a dry run does not write them. */
   readonly #logs = new Map<string, KeyLine['siblings']>();
   #logBytes = 0;
 
-  /** @param ports Their reads must set `withHidden` to the key's whole context, including imported dots. */
-  constructor(ports: MovePorts) {
-    this.#ports = ports;
+  /** @param keys Their reads must set `withHidden` to the key's whole context, including imported dots. */
+  constructor(keys: Keys) {
+    this.#keys = keys;
   }
 
   /** Call this for each line, in the order of the file. */
@@ -145,7 +143,7 @@ export class BackupRecords {
     if (first !== undefined || moves.length === 0) return first;
     for (const move of await this.movesMissedBy(version)) {
       const way = await this.#wayFrom(move);
-      const end = await this.#ports.keys.read((way.at(-1) ?? move).to);
+      const end = await this.#keys.read((way.at(-1) ?? move).to);
       const passed = unionOf([contextOf(end), ...way.map(({ context }) => context)]);
       const carried = carriedMark(move, sibling);
       if (hasMark(passed, carried) || hasMark(passed, foreignContext(carried))) return move;
@@ -155,7 +153,7 @@ export class BackupRecords {
 
   /** The moves that took the record from the key without the version having seen them. Works without a tombstone. */
   async movesMissedBy({ name, sibling, past }: BackedUp): Promise<readonly Move[]> {
-    if (!isLive(sibling) || !isFollowedIn(this.#ports, name.bucket)) return [];
+    if (!isLive(sibling) || !mergesAutomatically(this.#keys, name.bucket)) return [];
     const log = await this.#teamLog(logOf(name));
     const lineage = new Lineage(unionOf([past, ...log.moves.map(departureMark)]), log);
     return lineage.moves.filter((move) => lineage.hasTaken(move, past));
@@ -163,6 +161,41 @@ export class BackupRecords {
 
   isBackedUp({ id, from }: Move): boolean {
     return logIn({ siblings: this.#logs.get(logOf(from)) ?? [] }).moves.some((move) => move.id === id);
+  }
+
+  /** The marks that give an imported version its origin. Repeated imports agree, because `stay` seeds the birth. */
+  async originMarks(
+    { siblings }: KeyLine,
+    { name, sibling, origin, origins, stay }: BackedUp,
+    over: CausalContext,
+  ): Promise<CausalContext> {
+    if (origin === undefined || isDeparture(sibling)) return EMPTY_CONTEXT;
+    const birth = birthMarks(name, stay, origin);
+    // Another record in this line may end this record's earlier stay. Resuming it would put this version in the Trash.
+    const isShared = siblings.some(({ record }) => record !== sibling.record);
+    const marks =
+      isShared && !hasMark(over, birth)
+        ? union(marksToKeep(await knownLineage(this.#keys, name, over), over, []), birth)
+        : await marksToRestore(this.#keys, name, over, origin, stay);
+    // A permanent id may refer to any origin of a merged record, so all of them are marked.
+    const merged = origins.includes(origin) ? origins.filter((one) => one !== origin) : [];
+    if (merged.length === 0 || !isLive(sibling) || !mergesAutomatically(this.#keys, name.bucket)) return marks;
+    const [own] = staysOf(await knownLineage(this.#keys, name, over), union(over, marks));
+    return unionOf([marks, originMark(origin, own), ...merged.map((one) => furtherOriginMark(one, own))]);
+  }
+
+  /** Adds the version's movements to `past`. Without these marks, siblings could not add up each other's counts. */
+  async addMovementMarks(name: KeyName, { movements }: BackedUp, past: CausalContext): Promise<CausalContext> {
+    if (movements.upper.size === 0) return past;
+    return union(past, movementMarksOf(movements, staysOf(await knownLineage(this.#keys, name, past), past)[0]));
+  }
+
+  async deletionMarks({ name, sibling, hasDeparted }: BackedUp, past: CausalContext): Promise<CausalContext> {
+    if (isLive(sibling)) return EMPTY_CONTEXT;
+    if (isDeparture(sibling)) return deletionMark(past, VACATED);
+    return hasDeparted
+      ? marksToDepart(this.#keys, name, past)
+      : marksToDelete(await knownLineage(this.#keys, name, past), past);
   }
 
   async #fromOwnKey(version: BackedUp, now: CausalContext): Promise<Located> {
@@ -176,13 +209,13 @@ export class BackupRecords {
     const refs = origin === undefined ? [sighted] : [{ ...name, origin }, sighted];
     let found = NO_TRACE;
     for (const ref of isUnique ? refs : refs.toReversed())
-      if (found === NO_TRACE) found = await locate(this.#ports, ref);
+      if (found === NO_TRACE) found = await locate(this.#keys, ref);
     const isElsewhere = found.state !== 'unknown' && !isSameKey(found.name, name);
     if (isElsewhere) {
       const hasLeft = hasAnyLeft(now, past) || (await this.movesMissedBy(version)).length > 0;
       return isUnique || hasLeft || (await this.moveAfter(version)) !== undefined ? found : NO_TRACE;
     }
-    const mayHaveMoved = found.state !== 'live' || !isFollowedIn(this.#ports, name.bucket);
+    const mayHaveMoved = found.state !== 'live' || !mergesAutomatically(this.#keys, name.bucket);
     return (isForeign && mayHaveMoved ? await this.#withoutOrigin(await this.moveAfter(version)) : undefined) ?? found;
   }
 
@@ -190,7 +223,7 @@ export class BackupRecords {
   async #withoutOrigin(first: Move | undefined): Promise<Located | undefined> {
     const last = first && (await this.#wayFrom(first)).at(-1);
     if (last === undefined) return undefined;
-    const found = await locate(this.#ports, { ...last.to, context: foreignContext(arrivalMark(last.arrival)) });
+    const found = await locate(this.#keys, { ...last.to, context: foreignContext(arrivalMark(last.arrival)) });
     return found.state !== 'unknown' && found.siblings.length > 0 ? found : undefined;
   }
 
@@ -207,11 +240,11 @@ export class BackupRecords {
   /** Finds the record at the move's old key, where the import of an earlier backup may have put it. */
   async #before({ from, context }: Move): Promise<Located> {
     const [origin = ''] = originsOf(from, context, staysOf(await this.#loadLineage(from, context), context));
-    const now = contextOf(await this.#ports.keys.read(from));
+    const now = contextOf(await this.#keys.read(from));
     if (arrivalsIn(context).length === 0 && intersection(now, foreignContext(context)).upper.size === 0)
       return NO_TRACE;
-    const found = await locate(this.#ports, { ...from, origin });
-    return found === NO_TRACE ? locate(this.#ports, { ...from, context: foreignContext(context) }) : found;
+    const found = await locate(this.#keys, { ...from, origin });
+    return found === NO_TRACE ? locate(this.#keys, { ...from, context: foreignContext(context) }) : found;
   }
 
   async #loadLineage(name: KeyName, context: CausalContext): Promise<Lineage> {
@@ -225,49 +258,6 @@ export class BackupRecords {
 
   /** A team that has never moved a key has not set up the bucket, and needs no read. */
   async #teamLog(log: string): Promise<MoveLog> {
-    return isSetUp(this.#ports, MOVES_BUCKET) ? readLog(this.#ports, log) : EMPTY_LOG;
+    return isSetUp(this.#keys, MOVES_BUCKET) ? readLog(this.#keys, log) : EMPTY_LOG;
   }
-}
-
-/** The marks that give an imported version its origin. Repeated imports agree, because `stay` seeds the birth. */
-export async function originMarks(
-  ports: MovePorts,
-  { siblings }: KeyLine,
-  { name, sibling, origin, origins, stay }: BackedUp,
-  over: CausalContext,
-): Promise<CausalContext> {
-  if (origin === undefined || isDeparture(sibling)) return EMPTY_CONTEXT;
-  const birth = birthMarks(name, stay, origin);
-  // Another record in this line may end this record's earlier stay. Resuming it would put this version in the Trash.
-  const isShared = siblings.some(({ record }) => record !== sibling.record);
-  const marks =
-    isShared && !hasMark(over, birth)
-      ? union(marksToKeep(await knownLineage(ports, name, over), over, []), birth)
-      : await marksToRestore(ports, name, over, origin, stay);
-  // A permanent id may refer to any origin of a merged record, so all of them are marked.
-  const merged = origins.includes(origin) ? origins.filter((one) => one !== origin) : [];
-  if (merged.length === 0 || !isLive(sibling) || !isFollowedIn(ports, name.bucket)) return marks;
-  const [own] = staysOf(await knownLineage(ports, name, over), union(over, marks));
-  return unionOf([marks, originMark(origin, own), ...merged.map((one) => furtherOriginMark(one, own))]);
-}
-
-/** Adds the version's movements to `past`. Without these marks, siblings could not add up each other's counts. */
-export async function addBackedUpMovementMarks(
-  ports: MovePorts,
-  name: KeyName,
-  { movements }: BackedUp,
-  past: CausalContext,
-): Promise<CausalContext> {
-  if (movements.upper.size === 0) return past;
-  return union(past, movementMarksOf(movements, staysOf(await knownLineage(ports, name, past), past)[0]));
-}
-
-export async function deletionMarks(
-  ports: MovePorts,
-  { name, sibling, hasDeparted }: BackedUp,
-  past: CausalContext,
-): Promise<CausalContext> {
-  if (isLive(sibling)) return EMPTY_CONTEXT;
-  if (isDeparture(sibling)) return deletionMark(past, VACATED);
-  return hasDeparted ? marksToDepart(ports, name, past) : marksToDelete(await knownLineage(ports, name, past), past);
 }

@@ -5,12 +5,12 @@
  */
 import type { CausalContext, Dot, ReadSibling } from '../../../../p2p/index.ts';
 import { isByMember, writeKind } from '../../../../p2p/write-id.ts';
-import { dotOf } from '../../../base/formats/versions.ts';
+import { dotOf, isDeparture, lastChangeOf } from '../../../base/formats/versions.ts';
 import type { KeyName } from '../../../contract/index.ts';
-import { isDeparture, isWrittenBy } from '../moving/writes.ts';
+import { isWrittenBy } from '../moving/steps.ts';
 import { Lineage } from '../record/lineage.ts';
 import { hasBackupImportMark, logOf } from '../record/marks.ts';
-import { lastChangeOf, logIn, type Move } from '../record/move-log.ts';
+import { logIn, type Move } from '../record/move-log.ts';
 import { latestEditsIn } from '../record/rewrites.ts';
 
 /** The key and context by which the team knows the record of a derived version. */

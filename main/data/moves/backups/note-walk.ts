@@ -22,12 +22,10 @@ import { t } from '../../../shared/messages/errors.ts';
 import { hasCode } from '../../../shared/reads.ts';
 import { movesUpTo } from '../lookup/earlier.ts';
 import { homeAfter, Lineage } from '../record/lineage.ts';
-import { contextOf, dotOf, isLive } from '../../../base/formats/versions.ts';
-import { arrivalMark, arrivalsIn, departureMark, departuresIn, hasMark, isBirth, logOf } from '../record/marks.ts';
+import { contextOf, dotOf, hasMark, isDeparture, isLive } from '../../../base/formats/versions.ts';
+import { arrivalMark, arrivalsIn, departureMark, departuresIn, isBirth, logOf } from '../record/marks.ts';
 import { EMPTY_LOG, logIn, type Move, type MoveLog, readLog } from '../record/move-log.ts';
-import { type MovePorts, movePortsOf } from '../ports.ts';
 import { ReturnedKeys } from './returned-keys.ts';
-import { isDeparture } from '../moving/writes.ts';
 
 type Found = ReadOutcome | ExportOutcome;
 
@@ -74,9 +72,9 @@ const RETRY_MS = 200;
 export class NoteWalk<T extends Found> {
   readonly #init: NoteWalkInit<T>;
   readonly #access: Keys;
-  readonly #ports: MovePorts;
+  readonly #keys: Keys;
   /** Reads the move log from every reachable device, because this one may not have the latest entries yet. */
-  readonly #thorough: MovePorts;
+  readonly #thorough: Keys;
   /** The keys that were returned with a value. */
   readonly #returned = new ReturnedKeys();
   /** The ids of the arrivals in all returned keys. */
@@ -100,15 +98,14 @@ export class NoteWalk<T extends Found> {
     this.#hasLostOwners = () => (!wasRemoved && isRemoved(engine)) || readers().some((one) => !earlier.has(one));
     this.#init = init;
     this.#access = openKeys(engine, { batched: true });
-    this.#ports = movePortsOf(openKeys(this.#access.engine));
-    const { keys } = this.#ports;
+    this.#keys = openKeys(this.#access.engine);
     const read = async (name: KeyName): Promise<ReadOutcome> => {
-      const found = await keys.read(name);
+      const found = await this.#keys.read(name);
       if (name.bucket !== MOVES_BUCKET) return found;
       const { siblings } = await this.#access.export(name);
       return { ...found, siblings: siblings.map((sibling) => ({ ...sibling, past: EMPTY_CONTEXT })) };
     };
-    this.#thorough = { ...this.#ports, keys: { ...keys, read } };
+    this.#thorough = { ...this.#keys, read };
   }
 
   /**
@@ -139,7 +136,7 @@ export class NoteWalk<T extends Found> {
       const leads = [this.#leads.splice(0), this.#takeDepartures()];
       for (const group of leads.flatMap((some) => [...groupsOf(some, () => UNSIZED_BYTES)]))
         for (const caught of await Promise.all(group.map((lead) => this.#follow(lead)))) if (caught) yield caught;
-      if (this.#leads.length > 0) await this.#ports.clock.sleep(RETRY_MS);
+      if (this.#leads.length > 0) await this.#keys.clock.sleep(RETRY_MS);
     }
     requireCompleteListing([], this.#hasLostKeys);
     const missing = [...this.#leads.splice(0), ...this.#takeDepartures()].map(({ from }) => from);
@@ -236,14 +233,14 @@ export class NoteWalk<T extends Found> {
     // After an interrupted move, people see the note under both keys. A copy that they have edited is a note of its own.
     const taking = moves.find((move) => move !== copyOf && this.#hasTakenReturned(move));
     if (taking === undefined) return { copyOf, isReturned: false };
-    return { copyOf, isReturned: hasMark(contextOf(await this.#ports.keys.read(taking.from)), departureMark(taking)) };
+    return { copyOf, isReturned: hasMark(contextOf(await this.#keys.read(taking.from)), departureMark(taking)) };
   }
 
   /** Asks other devices only if this one lacks an entry for a departure in `context`. */
   async #log(log: string, context: CausalContext): Promise<MoveLog> {
     if (departuresIn(context).length === 0) return EMPTY_LOG;
     try {
-      const near = await readLog(this.#ports, log);
+      const near = await readLog(this.#keys, log);
       if (new Lineage(context, near).isComplete) return near;
       return logIn(await this.#access.export({ bucket: MOVES_BUCKET, key: log }));
     } catch (error) {

@@ -1,11 +1,12 @@
 /** Carries a deleted version once the offline device that has it is back. The conflict at its key does not wait. */
 import * as v from 'valibot';
 import type { Store } from '../../../../p2p/index.ts';
+import type { Keys } from '../../../base/engine/keys.ts';
 import { contextJsonReplacer, hashOfParts, storedContext } from '../../../base/formats/versions.ts';
 import { savedRows } from '../../../base/runtime/saved.ts';
 import type { Scope } from '../../../base/runtime/scope.ts';
 import { WorkQueue } from '../../../base/runtime/work-queue.ts';
-import type { AwaitedDeletion, MovePorts } from '../ports.ts';
+import type { AwaitedDeletion } from '../moving-keys.ts';
 import { readKeyHistory } from '../record/lineage.ts';
 import { arrivalsIn } from '../record/marks.ts';
 import { carryDeleted, historyStart, lastDeleted } from './survivors.ts';
@@ -17,7 +18,7 @@ const schema = v.object({
   parts: v.array(storedContext),
 });
 
-export async function awaitDeletedVersions(scope: Scope, store: Pick<Store, 'meta' | 'commit'>, ports: MovePorts) {
+export async function awaitDeletedVersions(scope: Scope, store: Pick<Store, 'meta' | 'commit'>, keys: Keys) {
   const rows = savedRows<AwaitedDeletion>(store, 'awaited-deletion/1/', { schema, replacer: contextJsonReplacer });
   const queue = new WorkQueue<AwaitedDeletion>(scope, {
     idOf,
@@ -25,10 +26,10 @@ export async function awaitDeletedVersions(scope: Scope, store: Pick<Store, 'met
     isDetached: true,
     async run(awaited) {
       const { name, deletion } = awaited;
-      if (deletion.writtenAt > historyStart(ports, name.bucket)) {
-        const key = await readKeyHistory(ports, name);
-        const last = key.lineage.isComplete ? lastDeleted(ports, key, awaited) : undefined;
-        if (last === undefined || !(await carryDeleted(ports, key, last).catch(isUnproven))) return 'retry';
+      if (deletion.writtenAt > historyStart(keys, name.bucket)) {
+        const key = await readKeyHistory(keys, name);
+        const last = key.lineage.isComplete ? lastDeleted(keys, key, awaited) : undefined;
+        if (last === undefined || !(await carryDeleted(keys, key, last).catch(isUnproven))) return 'retry';
       }
       return rows.remove(idOf(awaited)).then(() => 'done');
     },

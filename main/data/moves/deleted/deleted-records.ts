@@ -5,19 +5,27 @@
 import { covers, difference, EMPTY_CONTEXT, intersection, unionOf, withoutMarks } from '../../../../p2p/index.ts';
 import type { CausalContext, EarlierVersion, HistoryOutcome, ReadSibling } from '../../../../p2p/index.ts';
 import { isByMember } from '../../../../p2p/write-id.ts';
+import { type Keys, mergesAutomatically } from '../../../base/engine/keys.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import { groupBy } from '../../../shared/group-by.ts';
 import { isSameKey, keyId } from '../../../shared/same-key.ts';
 import { HOPS_MAX, loadLineage, moveContextParts, type KeyHistory } from '../record/lineage.ts';
 import { endedStays, locate } from '../lookup/locate.ts';
-import { contextOf, covering, dotOf, dotsOf, isLive, latestVersions } from '../../../base/formats/versions.ts';
-import { arrivalMark, arrivalsIn, deletionsOf, departureMark, departuresIn, hasMark } from '../record/marks.ts';
+import {
+  contextOf,
+  covering,
+  dotOf,
+  dotsOf,
+  hasMark,
+  isDeletion,
+  isLive,
+  latestVersions,
+} from '../../../base/formats/versions.ts';
+import { arrivalMark, arrivalsIn, deletionsOf, departureMark, departuresIn } from '../record/marks.ts';
 import { type Arrival, isBirth } from '../record/marks.ts';
 import type { Move } from '../record/move-log.ts';
-import { isFollowedIn, type MovePorts } from '../ports.ts';
 import { marksToDelete, marksToRevive, originsOf, sharesStay, stayOf, staysOf } from '../record/origin.ts';
 import { findMove, splitVersions } from '../lookup/trail.ts';
-import { isDeletion } from '../moving/writes.ts';
 
 /** A deleted record's versions at one key. */
 export interface Remains extends KeyName {
@@ -70,21 +78,21 @@ export function mayHaveReplaced(context: CausalContext): boolean {
  * @param sparesEarlier Also excludes the versions without marks that a key had before the record was moved there.
  */
 export async function collectRemains(
-  ports: MovePorts,
+  keys: Keys,
   name: KeyName,
   history: HistoryOutcome,
   others: readonly Replaced[],
   { sparesEarlier = false } = {},
 ): Promise<readonly Remains[]> {
-  const key = await loadDeletedKey(ports, name, history);
+  const key = await loadDeletedKey(keys, name, history);
   // Without the whole move log, the record's versions cannot be told from those of another record.
   if (!key.lineage.isComplete) return [{ ...key.name, context: EMPTY_CONTEXT, versions: [] }];
   const last = staysAt(key, covering(history.siblings)).filter(
     ({ versions }) => !others.some((one) => versions.includes(one.last)),
   );
-  const stays = (await allStays(ports, last)) ?? last;
+  const stays = (await allStays(keys, last)) ?? last;
   return stays.map((stay) => {
-    const remains = remainsIn(ports, stay, last.includes(stay));
+    const remains = remainsIn(keys, stay, last.includes(stay));
     return sparesEarlier ? sinceMove(remains, stay) : remains;
   });
 }
@@ -102,13 +110,13 @@ function sinceMove(remains: Remains, { arrival, versions }: Stay): Remains {
  * @param withLast Includes the record that undeleting the key would restore.
  */
 export async function replacedAt(
-  ports: MovePorts,
+  keys: Keys,
   name: KeyName,
   history: HistoryOutcome,
   { withLast = false } = {},
 ): Promise<readonly Replaced[]> {
   if (!mayHaveReplaced(contextOf(history))) return [];
-  const key = await loadDeletedKey(ports, name, history);
+  const key = await loadDeletedKey(keys, name, history);
   const held = history.siblings.filter(isLive).flatMap(({ past }) => originsAt(key, past));
   if (held.length === 0 && !withLast) held.push(...lastOrigins(key));
   const versions = key.history.versions.filter((one) => isLive(one) && !key.strays.has(one));
@@ -117,11 +125,11 @@ export async function replacedAt(
     const [last] = own;
     if (origin === undefined || last === undefined || held.includes(origin)) continue;
     held.push(...originsAt(key, last.past));
-    const found = await locate(ports, { ...key.name, origin });
+    const found = await locate(keys, { ...key.name, origin });
     if (found.state === 'live' || found.state === 'unknown' || !isSameKey(found.name, name)) continue;
     const context = covering(own.filter(({ past }) => sharesStay(key.lineage, past, last.past)));
-    const stays = await allStays(ports, staysAt(key, context));
-    if (stays !== undefined) replaced.push({ last, remains: stays.map((stay) => remainsIn(ports, stay, false)) });
+    const stays = await allStays(keys, staysAt(key, context));
+    if (stays !== undefined) replaced.push({ last, remains: stays.map((stay) => remainsIn(keys, stay, false)) });
   }
   return replaced;
 }
@@ -139,17 +147,17 @@ function lastOrigins(key: Key): readonly string[] {
 }
 
 /** The last versions of a record's latest stay at the key. Empty in a bucket that does not merge automatically. */
-export async function readLastVersions(ports: MovePorts, name: KeyName, origin: string): Promise<ReadSibling[]> {
-  if (!isFollowedIn(ports, name.bucket)) return [];
-  const key = await loadDeletedKey(ports, name, await ports.keys.history(name));
+export async function readLastVersions(keys: Keys, name: KeyName, origin: string): Promise<ReadSibling[]> {
+  if (!mergesAutomatically(keys, name.bucket)) return [];
+  const key = await loadDeletedKey(keys, name, await keys.history(name));
   const values = key.history.versions.filter((one) => isLive(one) && key.lineage.departureOf(one) === undefined);
   const last = latestVersions(values.filter(({ past }) => originsAt(key, past).includes(origin)));
   return last.filter((one) => key.lineage.isSameNote(covering([one]), covering(last.slice(0, 1))));
 }
 
 /** Reads a key's history, and adds the departure mark to versions that were put at a vacated key without a context. */
-export async function historyWithStays(ports: MovePorts, name: KeyName): Promise<HistoryOutcome> {
-  return (await loadDeletedKey(ports, name, await ports.keys.history(name))).history;
+export async function historyWithStays(keys: Keys, name: KeyName): Promise<HistoryOutcome> {
+  return (await loadDeletedKey(keys, name, await keys.history(name))).history;
 }
 
 /**
@@ -157,15 +165,12 @@ export async function historyWithStays(ports: MovePorts, name: KeyName): Promise
  * @param erased What emptying the Trash has erased at one key.
  * @returns `undefined` while a copy is live, because the deletion may still be carried to it.
  */
-export async function findLateCopies(
-  ports: MovePorts,
-  erased: Omit<Remains, 'versions'>,
-): Promise<LateCopies | undefined> {
+export async function findLateCopies(keys: Keys, erased: Omit<Remains, 'versions'>): Promise<LateCopies | undefined> {
   const none = { deletions: [], remains: [] };
   const { context, ...name } = erased;
-  if (!isFollowedIn(ports, name.bucket)) return none;
-  const history = await ports.keys.history(name);
-  const lineage = await loadLineage(ports, name, history);
+  if (!mergesAutomatically(keys, name.bucket)) return none;
+  const history = await keys.history(name);
+  const lineage = await loadLineage(keys, name, history);
   const isErased = (dot: string): boolean => covers(context, dotOf(dot));
   const lateMove = lineage.moves.find(
     (move) => !hasMark(context, departureMark(move)) && move.versions.length > 0 && move.versions.every(isErased),
@@ -176,9 +181,9 @@ export async function findLateCopies(
     staysOf(lineage, past).some((stay) => deletionsOf(context, stay) > deletionsOf(past, stay));
   const late = lateMove?.context ?? [...history.siblings, ...history.versions].find(isLateCopy)?.past;
   if (late === undefined) return lineage.isComplete ? none : undefined;
-  const stays = await allStays(ports, staysAt(await loadDeletedKey(ports, name, history), late));
+  const stays = await allStays(keys, staysAt(await loadDeletedKey(keys, name, history), late));
   if (stays === undefined) return undefined;
-  const remains = stays.map((stay) => remainsIn(ports, stay, false));
+  const remains = stays.map((stay) => remainsIn(keys, stay, false));
   const last = stays.filter(({ moves, versions }) => moves.length === 0 && versions.length > 0);
   const hasLost = ({ key, context: own }: Stay): boolean =>
     key.history.siblings.every((one) => isDeletion(one) && isByMember(one) && key.lineage.isSameNote(one.past, own));
@@ -194,12 +199,12 @@ export async function findLateCopies(
  * Follows a record's moves in both directions, which also finds the copies that rival moves have made.
  * @returns `undefined` if the record is live at one of the keys, or a write that could show this has not arrived.
  */
-async function allStays(ports: MovePorts, first: readonly Stay[]): Promise<readonly Stay[] | undefined> {
+async function allStays(keys: Keys, first: readonly Stay[]): Promise<readonly Stay[] | undefined> {
   const stays = [...first];
-  const keys = new Map(first.map(({ key }) => [keyId(key.name), key]));
+  const known = new Map(first.map(({ key }) => [keyId(key.name), key]));
   const read = async (name: KeyName): Promise<Key> => {
-    const key = keys.get(keyId(name)) ?? (await loadDeletedKey(ports, name, await ports.keys.history(name)));
-    keys.set(keyId(name), key);
+    const key = known.get(keyId(name)) ?? (await loadDeletedKey(keys, name, await keys.history(name)));
+    known.set(keyId(name), key);
     return key;
   };
   const add = (found: readonly Stay[]): void => {
@@ -208,7 +213,7 @@ async function allStays(ports: MovePorts, first: readonly Stay[]): Promise<reado
   };
   // Rival copies are joined only in buckets that merge automatically. Elsewhere they remain separate records.
   const isShared = ({ moves }: Stay): boolean =>
-    moves.length > 1 && !moves.every(({ to }) => isFollowedIn(ports, to.bucket));
+    moves.length > 1 && !moves.every(({ to }) => mergesAutomatically(keys, to.bucket));
   for (const stay of stays) {
     const { key, arrival, moves } = stay;
     if (!key.lineage.isComplete || isShared(stay) || isLiveIn(stay)) return undefined;
@@ -218,7 +223,7 @@ async function allStays(ports: MovePorts, first: readonly Stay[]): Promise<reado
       if (!hasMark(contextOf(to.history), arrivalMark(move.arrival))) return undefined;
       add(staysAt(to, arrivalMark(move.arrival)));
     }
-    const move = arrival && (await findMove(ports, arrival));
+    const move = arrival && (await findMove(keys, arrival));
     if (move === undefined) continue;
     const from = await read(move.from);
     if (hasMark(contextOf(from.history), departureMark(move)))
@@ -229,10 +234,10 @@ async function allStays(ports: MovePorts, first: readonly Stay[]): Promise<reado
   return stays;
 }
 
-async function loadDeletedKey(ports: MovePorts, { bucket, key }: KeyName, history: HistoryOutcome): Promise<Key> {
+async function loadDeletedKey(keys: Keys, { bucket, key }: KeyName, history: HistoryOutcome): Promise<Key> {
   const name = { bucket, key };
   const { siblings, versions } = history;
-  const lineage = await loadLineage(ports, name, history, versions);
+  const lineage = await loadLineage(keys, name, history, versions);
   const endedWith = (version: ReadSibling, stay: string): boolean => {
     const seen = deletionsOf(version.past, stay);
     const later = [...siblings, ...versions].filter(({ past }) => deletionsOf(past, stay) > seen);
@@ -246,7 +251,7 @@ async function loadDeletedKey(ports: MovePorts, { bucket, key }: KeyName, histor
     return !endedWith(version, staysOf(lineage, context)[0]);
   };
   const strays = new Set(versions.filter(isStray));
-  const isFollowed = isFollowedIn(ports, bucket);
+  const isFollowed = mergesAutomatically(keys, bucket);
   // Below level 2, a put without a context at a vacated key has no mark, so its stay is inferred from its deletion.
   const withStay = (version: EarlierVersion): EarlierVersion => {
     if (!isFollowed || version.isFirst !== true || !strays.has(version)) return version;
@@ -313,13 +318,13 @@ function relatedTo({ key, context, versions }: Stay): readonly ReadSibling[] {
 }
 
 /** @param isLast True if the key's current deletion is the one that ended the stay. */
-function remainsIn(ports: MovePorts, stay: Stay, isLast: boolean): Remains {
+function remainsIn(keys: Keys, stay: Stay, isLast: boolean): Remains {
   const { name, history, lineage, strays, isFollowed } = stay.key;
   const values = history.versions.filter(isLive);
   const seen = unionOf([stay.context, covering(stay.versions), ...stay.moves.map(({ context }) => context)]);
   const gone = unionOf(lineage.seenBy(seen).map(({ context }) => context));
   // In a last-writer-wins bucket, a write also replaces versions that its context does not cover.
-  const replacesAll = isLast && ports.bucketSettings(name.bucket).resolution === 'lww';
+  const replacesAll = isLast && keys.bucketSettings(name.bucket).resolution === 'lww';
   const own = new Set([...stay.versions, ...(replacesAll ? splitVersions(lineage, seen, values).own : [])]);
   for (const stray of isFollowed || isLast ? strays : []) {
     const next = values.findLast((one) => !strays.has(one) && hasSeen(one.past, stray));

@@ -2,17 +2,29 @@
 import { contextOfToken, covers, difference, EMPTY_CONTEXT, isExpiry, union, unionOf } from '../../../../p2p/index.ts';
 import type { CausalContext, EarlierVersion, KeyState, ReadSibling } from '../../../../p2p/index.ts';
 import { isByMember } from '../../../../p2p/write-id.ts';
+import { type Keys, mergesAutomatically } from '../../../base/engine/keys.ts';
+import { aligned, type Counted } from '../../../base/formats/aligning.ts';
 import { movementsIn } from '../../../base/formats/movements.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import { isSameKey } from '../../../shared/same-key.ts';
 import { Acts, arrivalOf, isOwnMove, writesOf } from '../record/acts.ts';
-import { aligned, counted, type Counted, deletedMovements, countedRecordMarks } from '../record/counted.ts';
+import { counted, deletedMovements, countedRecordMarks } from '../record/counted.ts';
 import { homeAfter, type KeyHistory, type Lineage, moveContextParts, readKeyHistory } from '../record/lineage.ts';
-import { contextOf, covering, dotOf, hashOfParts, isIn, isLive } from '../../../base/formats/versions.ts';
+import {
+  contextOf,
+  covering,
+  DELETED_CONTENT,
+  DEPARTED,
+  dotOf,
+  hashOfParts,
+  hasMark,
+  isDeletion,
+  isIn,
+  isLive,
+} from '../../../base/formats/versions.ts';
 import { arrivalMark, carriedMark, deletionsOf, departureMark, folderMarksIn, hasCarried } from '../record/marks.ts';
-import { hasLeftTeam, hasMark, logOf, otherTeamMark, recoveredMark } from '../record/marks.ts';
+import { hasLeftTeam, logOf, otherTeamMark, recoveredMark } from '../record/marks.ts';
 import { addMove, type Move } from '../record/move-log.ts';
-import { isFollowedIn, type MovePorts } from '../ports.ts';
 import {
   hasDeleted,
   knownLineage,
@@ -25,7 +37,6 @@ import {
 } from '../record/origin.ts';
 import { carryDeleted, lastOrAwait } from './survivors.ts';
 import { unusedKey } from '../moving/unused-key.ts';
-import { DELETED_CONTENT, DEPARTED, isDeletion } from '../moving/writes.ts';
 import { type Deleted, proveDeleted, SAME, whyUnproven } from '../proofs/proof.ts';
 import { type KeyRead, replaceVersions } from '../proofs/replace.ts';
 
@@ -36,7 +47,7 @@ import { type KeyRead, replaceVersions } from '../proofs/replace.ts';
  * @param context Covers versions of the record, but none of the key's siblings.
  */
 export async function moveDeleted(
-  ports: MovePorts,
+  keys: Keys,
   { from, state }: { readonly from: KeyName; readonly state: KeyState },
   record: Omit<Counted, 'version'>,
   context: CausalContext,
@@ -45,19 +56,19 @@ export async function moveDeleted(
   const arrivalAt = (to: KeyName) => ({ log, id: hashOfParts(log, logOf(to), record.origins[0]), depth: 1 });
   const isBegun = (siblings: readonly ReadSibling[], name: KeyName): boolean =>
     hasMark(covering(siblings), arrivalMark(arrivalAt(name))) && !hasMark(source, departureMark(arrivalAt(name)));
-  const to = await unusedKey(ports, from, (siblings, name) => siblings.length === 0 || isBegun(siblings, name));
+  const to = await unusedKey(keys, from, (siblings, name) => siblings.length === 0 || isBegun(siblings, name));
   const arrival = arrivalAt(to);
   const { id } = arrival;
-  const hasArrival = (await knownLineage(ports, from, context)).arrivalsOf(context).length > 0;
+  const hasArrival = (await knownLineage(keys, from, context)).arrivalsOf(context).length > 0;
   const parts = hasArrival ? {} : { parts: [context, ...record.origins.map((one) => rebirthMarks(from, one))] };
-  const at = ports.clock.wallMs();
-  await addMove(ports, { id, from, to, arrival, context, ...parts, versions: [], at, isDeleted: true });
-  await replaceVersions(ports, { name: to, siblings: [] }, DELETED_CONTENT, {
+  const at = keys.clock.wallMs();
+  await addMove(keys, { id, from, to, arrival, context, ...parts, versions: [], at, isDeleted: true });
+  await replaceVersions(keys, { name: to, siblings: [] }, DELETED_CONTENT, {
     id: [id],
     past: unionOf([arrivalMark(arrival), countedRecordMarks(stayOf(arrival), record), folderMarksIn(context)]),
   });
   const step = { id: [id], past: union(context, departureMark(arrival)) };
-  await replaceVersions(ports, { name: from, siblings: state.siblings }, DEPARTED, step);
+  await replaceVersions(keys, { name: from, siblings: state.siblings }, DEPARTED, step);
   return to;
 }
 
@@ -65,16 +76,16 @@ export async function moveDeleted(
  * Applies each deletion that was concurrent with a move to the copy at the new key, unless that copy survives it. The
  * deleted edits follow in either case. Returns false if a copy has not arrived yet.
  */
-export async function carryDeletions(ports: MovePorts, key: KeyHistory): Promise<boolean> {
+export async function carryDeletions(keys: Keys, key: KeyHistory): Promise<boolean> {
   for (const move of key.lineage.moves)
-    for (const sibling of key.history.siblings) if (!(await carryDeletion(ports, move, sibling, key))) return false;
+    for (const sibling of key.history.siblings) if (!(await carryDeletion(keys, move, sibling, key))) return false;
   return true;
 }
 
-async function carryDeletion(ports: MovePorts, move: Move, sibling: ReadSibling, key: KeyHistory): Promise<boolean> {
+async function carryDeletion(keys: Keys, move: Move, sibling: ReadSibling, key: KeyHistory): Promise<boolean> {
   const { lineage, history } = key;
   const { past } = sibling;
-  const isFollowed = isFollowedIn(ports, move.to.bucket);
+  const isFollowed = mergesAutomatically(keys, move.to.bucket);
   if (hasMark(past, departureMark(move)) || !(isFollowed || isExpiry(sibling))) return true;
   const unmoved = moveContextParts(move).filter(
     (part) => !lineage.seenBy(past).some((one) => !one.isDeleted && lineage.hasTaken(one, part)),
@@ -86,16 +97,16 @@ async function carryDeletion(ports: MovePorts, move: Move, sibling: ReadSibling,
   );
   const hasLeft = parts.some((part) => staysOf(lineage, part).some((stay) => hasLeftTeam(past, stay)));
   const ended = unmoved.filter((part) => parts.includes(part) || hasDeleted(lineage, sibling, part, EMPTY_CONTEXT));
-  const last = (await lastOrAwait(ports, key, { name: move.from, deletion: sibling, parts: ended })) ?? [];
+  const last = (await lastOrAwait(keys, key, { name: move.from, deletion: sibling, parts: ended })) ?? [];
   const hasCopy = isFollowed && move.isDeleted !== true;
   if (hasCopy && parts.length > 0 && (!isOwnMove(move) || hasLeft)) {
     const known = knownToDeletion(lineage, sibling, parts, history.versions);
-    const result = await deleteCopy(ports, move, { sibling, last, known, hasLeft });
+    const result = await deleteCopy(keys, move, { sibling, last, known, hasLeft });
     if (result !== 'survived') return result === 'deleted';
   }
-  if (!(await carryDeleted(ports, key, last))) return false;
+  if (!(await carryDeleted(keys, key, last))) return false;
   if (!hasCopy) return true;
-  for (const part of unmoved) if (!(await carryMovements(ports, move, sibling, staysOf(lineage, part)))) return false;
+  for (const part of unmoved) if (!(await carryMovements(keys, move, sibling, staysOf(lineage, part)))) return false;
   return true;
 }
 
@@ -123,24 +134,24 @@ function knownToDeletion(
 
 /** Applies the movements that a deletion had seen to the surviving record. False if its copy has not arrived. */
 async function carryMovements(
-  ports: MovePorts,
+  keys: Keys,
   move: Move,
   deletion: ReadSibling,
   stays: readonly string[],
 ): Promise<boolean> {
   const movements = difference(deletedMovements(deletion.past, stays), movementsIn(move.context, stays));
   if (movements.upper.size === 0) return true;
-  const home = await homeAfter(ports, move);
+  const home = await homeAfter(keys, move);
   if (home === undefined) return false;
   const deleted = { version: deletion, movements, origins: originsOf(move.from, deletion.past, stays) };
   for (const holder of home.read.siblings) {
     if (!isLive(holder) || !home.lineage.hasArrival(holder.past, home.arrival)) continue;
-    const held = await counted(ports, home.name, holder);
+    const held = await counted(keys, home.name, holder);
     const sum = aligned(held, [deleted]);
     if (sum === held) continue;
     const past = union(covering([holder]), countedRecordMarks(stayOf(home.arrival), sum));
     const step = { id: [move.id, holder.dot, deletion.dot], past };
-    await replaceVersions(ports, { name: home.name, siblings: home.read.siblings }, sum.version, step, SAME);
+    await replaceVersions(keys, { name: home.name, siblings: home.read.siblings }, sum.version, step, SAME);
   }
   return true;
 }
@@ -158,11 +169,11 @@ interface LateDeletion {
 
 /** Deletes the versions at the new key that do not survive the deletion. An edit there then conflicts with it. */
 async function deleteCopy(
-  ports: MovePorts,
+  keys: Keys,
   move: Move,
   { sibling, last, known, hasLeft }: LateDeletion,
 ): Promise<'deleted' | 'survived' | 'waiting'> {
-  const { history, lineage } = await readKeyHistory(ports, move.to);
+  const { history, lineage } = await readKeyHistory(keys, move.to);
   const carried = carriedMark(move, { ...sibling, value: undefined });
   if (hasMark(contextOf(history), carried)) return 'deleted';
   if (!hasMark(contextOf(history), arrivalMark(move.arrival)) || !lineage.isComplete) return 'waiting';
@@ -170,7 +181,7 @@ async function deleteCopy(
   const own: readonly EarlierVersion[] = [...history.siblings, ...history.versions].filter(
     (one) => isLive(one) && lineage.hasArrival(one.past, move.arrival),
   );
-  const acts = await Acts.read(ports, [arrivalOf(move), { name: move.from, context: move.context }]);
+  const acts = await Acts.read(keys, [arrivalOf(move), { name: move.from, context: move.context }]);
   if (acts === undefined) return 'waiting';
   const ends = [{ name: move.from, context: known, hasLeft }];
   const kept = own.filter((one) => !acts.survives(move.to, one, ends));
@@ -194,7 +205,7 @@ async function deleteCopy(
   if (isSameKey(move.from, move.to) && copies.every(({ dot }) => covers(sibling.past, dotOf(dot)))) return 'deleted';
   // Replaced copies need the proof too, because the next key will trust this deletion.
   const proof = { kind: 'deleted', by: ends, evidence: acts.evidence } as const;
-  const proven = Promise.all(copies.map((one) => proveDeleted(ports, move.to, one, proof)));
+  const proven = Promise.all(copies.map((one) => proveDeleted(keys, move.to, one, proof)));
   const failure = await proven.then(() => undefined, whyUnproven);
   if (failure !== undefined) return failure === 'pending' ? 'waiting' : 'survived';
   const there = { name: move.to, siblings: history.siblings };
@@ -203,21 +214,21 @@ async function deleteCopy(
   let marks = unionOf([past, carried, hasLeft ? otherTeamMark(past, stay) : EMPTY_CONTEXT]);
   // The Trash must restore the values that were deleted, which may be newer than the copy.
   for (const version of last.filter((one) => !isIn(move.context, one))) {
-    const late = await counted(ports, move.from, version);
+    const late = await counted(keys, move.from, version);
     if (own.some((one) => acts.contains({ name: move.to, version: one }, late))) continue;
     const older = kept.filter((one) => acts.contains(late, { name: move.to, version: one }));
     const record = unionOf([arrivalMark(move.arrival), folderMarksIn(past), countedRecordMarks(stay, late)]);
     const over = unionOf([covering(older), record, carriedMark(move, version), recoveredMark(version)]);
-    const token = await replaceVersions(ports, there, version, { id, past: over }, proof);
+    const token = await replaceVersions(keys, there, version, { id, past: over }, proof);
     marks = union(marks, contextOfToken(move.to.bucket, move.to.key, token));
   }
-  await replaceVersions(ports, there, isExpiry(sibling) ? sibling : DELETED_CONTENT, { id, past: marks }, proof);
+  await replaceVersions(keys, there, isExpiry(sibling) ? sibling : DELETED_CONTENT, { id, past: marks }, proof);
   return 'deleted';
 }
 
 /** Resolves a conflict between a deletion and an unedited value. The value survives only if it had an own move. */
 export async function settleUnedited(
-  ports: MovePorts,
+  keys: Keys,
   name: KeyName,
   lineage: Lineage,
   siblings: readonly ReadSibling[],
@@ -228,7 +239,7 @@ export async function settleUnedited(
     // Siblings are copied one at a time, so a deletion may have seen the move, but not this sibling.
     const isLateCopy = value.origin === 'moved' && hasCarried(difference(value.past, covering(deletions)));
     if (deletions.length === 0 || isLateCopy) continue;
-    const acts = await Acts.read(ports, [writesOf(name, value)]);
+    const acts = await Acts.read(keys, [writesOf(name, value)]);
     if (acts === undefined) return 'waiting';
     const ends = deletions.map((one) => ({
       ...writesOf(name, one),
@@ -241,12 +252,12 @@ export async function settleUnedited(
     if (survives && (replaced.length < siblings.length || acts.hasUnseenEdit({ name, version: value }, ends))) continue;
     const over = covering(replaced);
     const past = survives ? union(over, marksToKeep(lineage, over, lineage.arrivalsOf(value.past))) : over;
-    const content = survives ? (await counted(ports, name, value, deletions)).version : DELETED_CONTENT;
+    const content = survives ? (await counted(keys, name, value, deletions)).version : DELETED_CONTENT;
     const proof = { kind: 'deleted', by: ends, evidence: acts.evidence } as const;
     const key = { name, siblings, lineage, acts };
-    const context = survives ? '' : await repeatDeleted(ports, key, [value], { deleted: covering(deletions), proof });
+    const context = survives ? '' : await repeatDeleted(keys, key, [value], { deleted: covering(deletions), proof });
     const step = { id: replaced.map(({ dot }) => dot), context, past, isCopy: true };
-    await replaceVersions(ports, key, content, step, survives ? SAME : proof);
+    await replaceVersions(keys, key, content, step, survives ? SAME : proof);
     return 'changed';
   }
   return undefined;
@@ -257,19 +268,19 @@ export async function settleUnedited(
  * version. Returns the token of that write, or `''` if none was needed.
  */
 export async function repeatDeleted(
-  ports: MovePorts,
+  keys: Keys,
   key: KeyRead & { readonly lineage: Lineage; readonly acts: Acts },
   values: readonly ReadSibling[],
   { deleted, proof }: { readonly deleted: CausalContext; readonly proof: Deleted },
 ): Promise<string> {
   const { name, lineage, acts } = key;
   // The deleted version must not return if the deletion that follows it is refused.
-  for (const value of values) await proveDeleted(ports, name, value, proof);
-  const { versions } = await ports.keys.history(name);
+  for (const value of values) await proveDeleted(keys, name, value, proof);
+  const { versions } = await keys.history(name);
   const seen = covering(values);
   const last = versions.find((one) => isLive(one) && isIn(deleted, one) && lineage.isSameNote(covering([one]), seen));
   if (last === undefined || isIn(seen, last)) return '';
   const replaced = [...values.filter((version) => acts.contains({ name, version: last }, { name, version })), last];
   const id = [...values, last].map(({ dot }) => dot);
-  return replaceVersions(ports, key, last, { id, kind: 'relink', past: covering(replaced) }, proof);
+  return replaceVersions(keys, key, last, { id, kind: 'relink', past: covering(replaced) }, proof);
 }

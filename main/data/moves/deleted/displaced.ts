@@ -4,6 +4,7 @@
  * survives.
  */
 import { covers, intersection, union, unionOf, type ReadSibling } from '../../../../p2p/index.ts';
+import type { Keys } from '../../../base/engine/keys.ts';
 import { covering, dotOf } from '../../../base/formats/versions.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import { Acts, type Deletion, type VersionAt, type Writes, writesOf } from '../record/acts.ts';
@@ -11,7 +12,6 @@ import { counted, marksFor } from '../record/counted.ts';
 import { type Lineage, readKeyHistory } from '../record/lineage.ts';
 import { closingMarks, deletionMark, deletionsOf, hasLeftTeam, resumedMark } from '../record/marks.ts';
 import { hasDeleted, isDisplaced, staysOf } from '../record/origin.ts';
-import type { MovePorts } from '../ports.ts';
 import { type Deleted, SAME } from '../proofs/proof.ts';
 import { replaceVersions } from '../proofs/replace.ts';
 
@@ -21,7 +21,7 @@ import { replaceVersions } from '../proofs/replace.ts';
  * @returns `undefined` if no displaced value survives.
  */
 export async function keepDisplaced(
-  ports: MovePorts,
+  keys: Keys,
   name: KeyName,
   lineage: Lineage,
   siblings: readonly ReadSibling[],
@@ -29,19 +29,19 @@ export async function keepDisplaced(
 ): Promise<'changed' | 'waiting' | undefined> {
   for (const version of siblings.filter((one) => isDisplaced(lineage, one, siblings) && !lineage.departureOf(one))) {
     const deletions = replacedDeletions({ name, context: version.past }, lineage, [...siblings, ...earlier]);
-    const fate = await fateUnder(ports, { name, version }, deletions);
+    const fate = await fateUnder(keys, { name, version }, deletions);
     if (fate === 'waiting') return fate;
     if (fate !== 'survives') continue;
     const over = union(covering(siblings), closingMarks(covering(siblings)));
-    const record = await counted(ports, name, version, siblings);
+    const record = await counted(keys, name, version, siblings);
     const past = unionOf([
       covering([version]),
       ...staysOf(lineage, version.past).map((stay) => intersection(over, deletionMark(over, stay))),
       ...lineage.arrivalsOf(version.past).map((arrival) => resumedMark(over, arrival)),
-      await marksFor(ports, name, version.past, record),
+      await marksFor(keys, name, version.past, record),
     ]);
     const step = { id: ['displaced', version.dot], past, isCopy: true };
-    await replaceVersions(ports, { name, siblings }, record.version, step, SAME);
+    await replaceVersions(keys, { name, siblings }, record.version, step, SAME);
     return 'changed';
   }
   return undefined;
@@ -52,17 +52,17 @@ export async function keepDisplaced(
  * @param stay The key of the deletions, and a context that the record had there.
  * @returns The proof to check if it does not. `waiting` while a move of the record is still arriving.
  */
-export async function outlives(ports: MovePorts, value: VersionAt, stay: Writes) {
-  const { history, lineage } = await readKeyHistory(ports, stay.name);
-  return fateUnder(ports, value, replacedDeletions(stay, lineage, [...history.siblings, ...history.versions]));
+export async function outlives(keys: Keys, value: VersionAt, stay: Writes) {
+  const { history, lineage } = await readKeyHistory(keys, stay.name);
+  return fateUnder(keys, value, replacedDeletions(stay, lineage, [...history.siblings, ...history.versions]));
 }
 
 async function fateUnder(
-  ports: MovePorts,
+  keys: Keys,
   { name, version }: VersionAt,
   by: readonly Deletion[],
 ): Promise<Deleted | 'survives' | 'waiting'> {
-  const acts = await Acts.read(ports, [writesOf(name, version)]);
+  const acts = await Acts.read(keys, [writesOf(name, version)]);
   if (acts === undefined) return 'waiting';
   return acts.survives(name, version, by) ? 'survives' : { kind: 'deleted', by, evidence: acts.evidence };
 }

@@ -13,18 +13,20 @@ import {
   unionOf,
 } from '../../../../p2p/index.ts';
 import { writeKind } from '../../../../p2p/write-id.ts';
+import { mergesAutomatically } from '../../../base/engine/keys.ts';
+import type { Counted } from '../../../base/formats/aligning.ts';
 import type { KeyName } from '../../../contract/index.ts';
+import type { MovingKeys } from '../moving-keys.ts';
 import { addMove, type Move } from '../record/move-log.ts';
 import { isSameKey } from '../../../shared/same-key.ts';
-import { counted, type Counted, countedRecordMarks } from '../record/counted.ts';
+import { counted, countedRecordMarks } from '../record/counted.ts';
 import { moveDeleted } from './deleted.ts';
 import { historyWithStays } from './deleted-records.ts';
 import { depthAfter } from '../record/fate.ts';
 import { followMoves } from '../late/follow.ts';
-import { contextOf, covering, hashOfParts, isLive } from '../../../base/formats/versions.ts';
+import { type Content, contextOf, covering, DEPARTED, hashOfParts, isLive } from '../../../base/formats/versions.ts';
 import { arrivalMark, arrivalsIn, departureMark, folderMarksIn } from '../record/marks.ts';
 import { hasDeletion, logOf, originMark, recoveredMark } from '../record/marks.ts';
-import { isFollowedIn, type MovePorts } from '../ports.ts';
 import {
   birthMarks,
   lineageSeenBy,
@@ -35,7 +37,6 @@ import {
   stayOf,
 } from '../record/origin.ts';
 import { unusedKey } from '../moving/unused-key.ts';
-import { type Content, DEPARTED } from '../moving/writes.ts';
 import { replaceVersions } from '../proofs/replace.ts';
 
 /** The versions that one deletion replaced at a key with several records. */
@@ -47,32 +48,32 @@ interface Twins {
 
 /** Writes `contents` as siblings over their `base`, at the deletion's key or else a free one. Returns the key. */
 export async function revive(
-  ports: MovePorts,
+  keys: MovingKeys,
   { bucket, key }: KeyName,
   origin: string,
   { contents, base }: { contents: readonly (Content | ReadSibling)[]; base?: Content | undefined },
   twins?: Twins,
 ): Promise<KeyName> {
   const name = { bucket, key };
-  const first = await ports.keys.read(name);
-  const beside = twins && (await contextBeside(ports, name, first, twins));
-  const to = beside === undefined && first.siblings.some(isLive) ? await freeKey(ports, name, origin) : name;
+  const first = await keys.read(name);
+  const beside = twins && (await contextBeside(keys, name, first, twins));
+  const to = beside === undefined && first.siblings.some(isLive) ? await freeKey(keys, name, origin) : name;
   if (to === undefined) return name;
-  const read = to === name ? first : await ports.keys.read(to);
+  const read = to === name ? first : await keys.read(to);
   // A late edit has followed the record to the free key, and has revived it there.
   if (to !== name && read.siblings.some(isLive)) return to;
   const id = [origin, ...read.siblings.map(({ dot }) => dot)];
   const over = contextOf(read);
-  const past = beside ?? union(over, await marksToRestore(ports, to, over, origin, id.join()));
+  const past = beside ?? union(over, await marksToRestore(keys, to, over, origin, id.join()));
   // Add the device, as a deletion may see only one of two equal undeletes. Without auto-merge, the two would conflict.
-  if (isFollowedIn(ports, to.bucket)) id.push(ports.self ?? randomUUID());
+  if (mergesAutomatically(keys, to.bucket)) id.push(keys.self ?? randomUUID());
   const target = { name: to, siblings: read.siblings };
   const step = { id, context: beside ? '' : read.context, past, kind: 'revive' } as const;
-  const context = base ? await replaceVersions(ports, target, base, { ...step, id: [...id, 'base'] }) : step.context;
+  const context = base ? await replaceVersions(keys, target, base, { ...step, id: [...id, 'base'] }) : step.context;
   for (const content of contents) {
     // At another key, only a mark tells later merges which version the record continues.
-    const isMarked = to !== name && 'past' in content && isFollowedIn(ports, bucket);
-    await replaceVersions(ports, target, content, {
+    const isMarked = to !== name && 'past' in content && mergesAutomatically(keys, bucket);
+    await replaceVersions(keys, target, content, {
       ...step,
       context,
       past: isMarked ? union(past, recoveredMark(content)) : past,
@@ -86,12 +87,12 @@ export async function revive(
  * @returns `undefined` if the key has a value other than an undeleted twin.
  */
 async function contextBeside(
-  ports: MovePorts,
+  keys: MovingKeys,
   name: KeyName,
   read: ReadOutcome,
   { own, others }: Twins,
 ): Promise<CausalContext | undefined> {
-  const lineage = await lineageSeenBy(ports, name, contextOf(read));
+  const lineage = await lineageSeenBy(keys, name, contextOf(read));
   const live = read.siblings.filter(isLive);
   const isTwin = (one: ReadSibling): boolean =>
     (writeKind(one) === 'revive' || one.origin === 'apart') &&
@@ -108,14 +109,14 @@ async function contextBeside(
 }
 
 /** Finds a key for a deleted record whose own key is taken. `undefined` if the value there is the record itself. */
-async function freeKey(ports: MovePorts, name: KeyName, origin: string): Promise<KeyName | undefined> {
-  const deleted = await deletedAt(ports, name, origin);
+async function freeKey(keys: MovingKeys, name: KeyName, origin: string): Promise<KeyName | undefined> {
+  const deleted = await deletedAt(keys, name, origin);
   if (deleted === undefined) return undefined;
   const { state, record, context } = deleted;
   // A deletion of release 0.3 or earlier has no mark that a move could carry.
-  if (!isFollowedIn(ports, name.bucket) || !hasDeletion(contextOf(state))) return unusedKey(ports, name);
-  const to = await moveDeleted(ports, { from: name, state }, record, context);
-  await followMoves(ports, name, await ports.keys.read(name));
+  if (!mergesAutomatically(keys, name.bucket) || !hasDeletion(contextOf(state))) return unusedKey(keys, name);
+  const to = await moveDeleted(keys, { from: name, state }, record, context);
+  await followMoves(keys, name, await keys.read(name));
   return to;
 }
 
@@ -127,10 +128,10 @@ interface Deleted {
 }
 
 /** Returns `undefined` if the record is live at the key. */
-async function deletedAt(ports: MovePorts, name: KeyName, origin: string): Promise<Deleted | undefined> {
-  const history = await historyWithStays(ports, name);
+async function deletedAt(keys: MovingKeys, name: KeyName, origin: string): Promise<Deleted | undefined> {
+  const history = await historyWithStays(keys, name);
   const { siblings, versions } = history;
-  const all = await Promise.all([...siblings.filter(isLive), ...versions].map((one) => counted(ports, name, one)));
+  const all = await Promise.all([...siblings.filter(isLive), ...versions].map((one) => counted(keys, name, one)));
   const own = all.filter(({ origins }) => origins.includes(origin));
   if (own.some(({ version }) => siblings.includes(version))) return undefined;
   const [last] = own;
@@ -160,27 +161,27 @@ export interface Revival {
  * @returns `undefined` if the record is live, or its deletion has no marks.
  */
 export async function planRevival(
-  ports: MovePorts,
+  keys: MovingKeys,
   { from, to }: Pick<Move, 'from' | 'to'>,
   origin: string,
   over: CausalContext,
 ): Promise<Revival | undefined> {
-  const deleted = await deletedAt(ports, from, origin);
+  const deleted = await deletedAt(keys, from, origin);
   if (deleted === undefined || !hasDeletion(contextOf(deleted.state))) return undefined;
   const { state, record, context } = deleted;
   const seen = arrivalsIn(context);
   const id = hashOfParts(logOf(from), logOf(to), origin, ...seen.map((one) => one.id).toSorted());
   const arrival = { log: logOf(from), id, depth: depthAfter(seen, 'forward') };
-  const ended = marksToKeep(await lineageSeenBy(ports, to, over), over, []);
+  const ended = marksToKeep(await lineageSeenBy(keys, to, over), over, []);
   return {
     marks: unionOf([ended, arrivalMark(arrival), countedRecordMarks(stayOf(arrival), record)]),
     async begin() {
-      await addMove(ports, { id, from, to, arrival, context, versions: [], at: ports.clock.wallMs(), isDeleted: true });
+      await addMove(keys, { id, from, to, arrival, context, versions: [], at: keys.clock.wallMs(), isDeleted: true });
     },
     async finish() {
       const step = { id: [id], past: union(context, departureMark(arrival)) };
-      await replaceVersions(ports, { name: from, siblings: state.siblings }, DEPARTED, step);
-      await followMoves(ports, from, await ports.keys.read(from));
+      await replaceVersions(keys, { name: from, siblings: state.siblings }, DEPARTED, step);
+      await followMoves(keys, from, await keys.read(from));
     },
   };
 }
@@ -197,18 +198,18 @@ function marksOfStay(name: KeyName, context: CausalContext, origin: string): Cau
  * Logs that a record is back at `to` after a restore had moved it without a log entry, so that its permanent ids
  * resolve. The entry has no departure, so only `locate` follows it. Its time is 0, so members do not wait for one.
  */
-export async function logReturn(ports: MovePorts, origin: string, from: KeyName, to: KeyName): Promise<void> {
-  if (isSameKey(from, to) || !isFollowedIn(ports, to.bucket)) return;
+export async function logReturn(keys: MovingKeys, origin: string, from: KeyName, to: KeyName): Promise<void> {
+  if (isSameKey(from, to) || !mergesAutomatically(keys, to.bucket)) return;
   const arrival = { log: logOf(from), id: hashOfParts(logOf(from), logOf(to), origin, 'undo'), depth: 1 };
   const context = birthMarks(from, '', origin);
-  await addMove(ports, { id: arrival.id, from, to, arrival, context, versions: [], at: 0 });
+  await addMove(keys, { id: arrival.id, from, to, arrival, context, versions: [], at: 0 });
 }
 
 /** Gives a free key to a record of which `name` has no trace. The log entry lets ids and later imports find it. */
-export async function moveUntraced(ports: MovePorts, name: KeyName, origin: string): Promise<KeyName> {
+export async function moveUntraced(keys: MovingKeys, name: KeyName, origin: string): Promise<KeyName> {
   const record = { origins: [origin], movements: EMPTY_CONTEXT };
-  const state = await ports.keys.read(name);
-  const to = await moveDeleted(ports, { from: name, state }, record, birthMarks(name, '', origin));
-  await followMoves(ports, name, await ports.keys.read(name));
+  const state = await keys.read(name);
+  const to = await moveDeleted(keys, { from: name, state }, record, birthMarks(name, '', origin));
+  await followMoves(keys, name, await keys.read(name));
   return to;
 }

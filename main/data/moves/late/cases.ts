@@ -1,10 +1,9 @@
 /** Sorts the siblings of a key into the cases that `follow.ts` handles. */
 import type { ReadSibling } from '../../../../p2p/index.ts';
-import { isLive } from '../../../base/formats/versions.ts';
+import { hasMark, isDeparture, isLive } from '../../../base/formats/versions.ts';
 import type { KeyName } from '../../../contract/index.ts';
-import { isDeparture } from '../moving/writes.ts';
 import type { Lineage } from '../record/lineage.ts';
-import { carriedMark, hasMark } from '../record/marks.ts';
+import { carriedMark } from '../record/marks.ts';
 import type { Move } from '../record/move-log.ts';
 import { isDisplaced, isOtherDeletion } from '../record/origin.ts';
 

@@ -7,21 +7,30 @@
 import { covers, EMPTY_CONTEXT, union, unionOf } from '../../../../p2p/index.ts';
 import type { CausalContext, HistoryOutcome, ReadOutcome, ReadSibling } from '../../../../p2p/index.ts';
 import { isByMember } from '../../../../p2p/write-id.ts';
+import type { Keys } from '../../../base/engine/keys.ts';
+import { aligned, isSameRecord } from '../../../base/formats/aligning.ts';
 import { hashOfCanonical } from '../../../base/formats/values.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import { carryLateEdit } from './carry.ts';
 import { Cases } from './cases.ts';
-import { aligned, counted, isSameRecord, marksFor } from '../record/counted.ts';
+import { counted, marksFor } from '../record/counted.ts';
 import { carryDeletions, settleUnedited, moveDeleted } from '../deleted/deleted.ts';
 import { keepDisplaced } from '../deleted/displaced.ts';
 import { hidesEdits, mergeDeleted } from '../deleted/survivors.ts';
 import { type KeyHistory, type Lineage, loadLineage } from '../record/lineage.ts';
-import { covering, dotOf, isLive, writesSeenBy } from '../../../base/formats/versions.ts';
+import {
+  type Content,
+  covering,
+  DEPARTED,
+  dotOf,
+  isDeletion,
+  isDeparture,
+  isLive,
+  writesSeenBy,
+} from '../../../base/formats/versions.ts';
 import { arrivalsIn, closingMarks, departureMark, departuresIn, originMark } from '../record/marks.ts';
 import { folderMarksIn, hasOpenDeletion, isEnded } from '../record/marks.ts';
-import type { MovePorts } from '../ports.ts';
 import { isCreation, marksToKeep, sharesStay, staysOf } from '../record/origin.ts';
-import { type Content, DEPARTED, isDeletion, isDeparture } from '../moving/writes.ts';
 import { type Proof, SAME } from '../proofs/proof.ts';
 import { replaceVersions } from '../proofs/replace.ts';
 
@@ -56,42 +65,42 @@ export function needsFollowing(read: ReadOutcome): boolean {
   return siblings.some(isDeparture) || new Set([...siblings, ...basesOf(read)].map(moves)).size > 1;
 }
 
-export async function followMoves(ports: MovePorts, name: KeyName, first: ReadOutcome): Promise<Followed> {
+export async function followMoves(keys: Keys, name: KeyName, first: ReadOutcome): Promise<Followed> {
   let read = first;
   for (let round = 0; round < ROUNDS_MAX; round += 1) {
-    const state = needsFollowing(read) ? await step(ports, name, read) : 'one-note';
+    const state = needsFollowing(read) ? await step(keys, name, read) : 'one-note';
     if (state !== 'changed') return { state, read };
-    read = await ports.keys.read(name);
+    read = await keys.read(name);
   }
   return { state: 'waiting', read };
 }
 
-async function step(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise<Followed['state'] | 'changed'> {
-  const history = { ...(await ports.keys.history(name)), siblings: read.siblings };
+async function step(keys: Keys, name: KeyName, read: ReadOutcome): Promise<Followed['state'] | 'changed'> {
+  const history = { ...(await keys.history(name)), siblings: read.siblings };
   const { siblings, versions } = history;
-  const lineage = await loadLineage(ports, name, read, versions);
-  if (!lineage.isComplete || !(await carryDeletions(ports, { name, lineage, history }))) return 'waiting';
-  if (await isOutdated(ports, name, lineage, siblings)) return 'changed';
-  const recovered = await mergeDeleted(ports, { name, lineage, history });
+  const lineage = await loadLineage(keys, name, read, versions);
+  if (!lineage.isComplete || !(await carryDeletions(keys, { name, lineage, history }))) return 'waiting';
+  if (await isOutdated(keys, name, lineage, siblings)) return 'changed';
+  const recovered = await mergeDeleted(keys, { name, lineage, history });
   if (recovered === 'changed' || recovered === 'waiting') return recovered;
   const cases = new Cases(name, lineage, siblings);
   const { displaced, late } = cases;
   if (displaced !== undefined) {
-    const kept = await keepDisplaced(ports, name, lineage, siblings, versions);
+    const kept = await keepDisplaced(keys, name, lineage, siblings, versions);
     if (kept !== undefined) return kept;
-    const record = await counted(ports, name, displaced);
+    const record = await counted(keys, name, displaced);
     // A version carried from a rival copy lacks the record's folder marks, so collect them from the history.
     const folders = folderMarksIn(covering(versions.filter(({ past }) => sharesStay(lineage, past, displaced.past))));
-    await moveDeleted(ports, { from: name, state: read }, record, union(displaced.past, folders));
+    await moveDeleted(keys, { from: name, state: read }, record, union(displaced.past, folders));
     return 'changed';
   }
-  const proofs = await carryAll(ports, late, history);
+  const proofs = await carryAll(keys, late, history);
   if (typeof proofs === 'string') return proofs;
   const [obsolete, keeper] = [cases.obsolete(), cases.keeper()];
   if (obsolete.length === 0) {
-    const settled = recovered === 'missing' ? undefined : await settleUnedited(ports, name, lineage, siblings);
+    const settled = recovered === 'missing' ? undefined : await settleUnedited(keys, name, lineage, siblings);
     if (settled !== undefined || isOneNote(lineage, read)) return settled ?? 'one-note';
-    return (await joinEqualCreations(ports, { name, lineage, history })) ? 'changed' : 'several-notes';
+    return (await joinEqualCreations(keys, { name, lineage, history })) ? 'changed' : 'several-notes';
   }
   const replaced = keeper === undefined ? obsolete : [keeper, ...obsolete];
   const departures = [...late.values()].flatMap((move) => [move.context, departureMark(move)]);
@@ -99,20 +108,20 @@ async function step(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise
   const next =
     keeper === undefined
       ? { content: DEPARTED, past }
-      : await rewritten(ports, name, keeper, union(past, marksOfKeeper(lineage, keeper, past)));
+      : await rewritten(keys, name, keeper, union(past, marksOfKeeper(lineage, keeper, past)));
   const id = replaced.map(({ dot }) => dot);
   const write = { id, past: next.past, isCopy: next.content === keeper };
-  await replaceVersions(ports, { name, siblings }, next.content, write, (one) =>
+  await replaceVersions(keys, { name, siblings }, next.content, write, (one) =>
     one === keeper ? SAME : proofs.get(one),
   );
   return 'changed';
 }
 
 /** Returns the proofs with which the late edits may be removed, once none of them needs a write. */
-async function carryAll(ports: MovePorts, late: Cases['late'], history: HistoryOutcome) {
+async function carryAll(keys: Keys, late: Cases['late'], history: HistoryOutcome) {
   const [proofs, states] = [new Map<ReadSibling, Proof>(), new Set<string>()];
   for (const [edit, move] of late) {
-    const result = isLive(edit) ? await carryLateEdit(ports, move, edit, history) : 'there';
+    const result = isLive(edit) ? await carryLateEdit(keys, move, edit, history) : 'there';
     if (typeof result === 'string') states.add(result);
     else proofs.set(edit, result);
   }
@@ -125,14 +134,14 @@ async function carryAll(ports: MovePorts, late: Cases['late'], history: HistoryO
  * deletions are carried to this same key. Rewriting the deleted sibling would then undelete the record.
  */
 async function isOutdated(
-  ports: MovePorts,
+  keys: Keys,
   name: KeyName,
   lineage: Lineage,
   siblings: readonly ReadSibling[],
 ): Promise<boolean> {
   if (lineage.moves.length === 0) return false;
   const known = covering(siblings);
-  return (await ports.keys.read(name)).siblings.some(({ dot }) => !covers(known, dotOf(dot)));
+  return (await keys.read(name)).siblings.some(({ dot }) => !covers(known, dotOf(dot)));
 }
 
 /** Marks for rewriting `keeper`. A deletion keeps its marks open: closing and reopening them would count it twice. */
@@ -149,15 +158,20 @@ function marksOfKeeper(lineage: Lineage, keeper: ReadSibling, past: CausalContex
  * of its stay. Movements that are marked under the new name then count as included, so they are applied to the value.
  */
 async function rewritten(
-  ports: MovePorts,
+  keys: Keys,
   name: KeyName,
   keeper: ReadSibling,
   context: CausalContext,
 ): Promise<{ readonly content: Content; readonly past: CausalContext }> {
-  const before = await counted(ports, name, keeper);
-  const past = union(context, await marksFor(ports, name, context, before));
-  const after = await counted(ports, name, { ...keeper, past });
+  const before = await counted(keys, name, keeper);
+  const past = union(context, await marksFor(keys, name, context, before));
+  const after = await counted(keys, name, { ...keeper, past });
   return { content: aligned(before, [after]).version, past };
+}
+
+/** Like `isOneNote`, and true without a read if no move can have caused the conflict. */
+export async function isOneRecord(keys: Keys, name: KeyName, read: ReadOutcome): Promise<boolean> {
+  return !needsFollowing(read) || isOneNote(await loadLineage(keys, name, read), read);
 }
 
 /** Whether the siblings and their merge bases are all one record. A base may belong to an earlier record at the key. */
@@ -179,10 +193,10 @@ function idsOf(ids: readonly string[]): string {
 }
 
 /** Gives one origin to equal creations over one deletion. Theirs can differ if a release up to 0.8 wrote either. */
-async function joinEqualCreations(ports: MovePorts, { name, lineage, history }: KeyHistory): Promise<boolean> {
+async function joinEqualCreations(keys: Keys, { name, lineage, history }: KeyHistory): Promise<boolean> {
   const values = history.siblings.filter(isLive);
   const creations = [...values, ...history.versions].filter((one) => isCreation(name, one));
-  const [first, ...others] = await Promise.all(values.map((one) => counted(ports, name, one)));
+  const [first, ...others] = await Promise.all(values.map((one) => counted(keys, name, one)));
   const other = first && others.find((one) => !isSameRecord(one, first));
   if (first === undefined || other === undefined) return false;
   const [a, b] = [first, other].map((one) => creations.find(({ past }) => lineage.isSameNote(past, one.version.past)));
@@ -193,5 +207,5 @@ async function joinEqualCreations(ports: MovePorts, { name, lineage, history }: 
   const marks = [...first.origins, ...other.origins].map((one) => originMark(one, staysOf(lineage, version.past)[0]));
   const past = unionOf([covering([version]), ...marks]);
   const step = { id: ['equal', version.dot], past, isCopy: true };
-  return replaceVersions(ports, { name, siblings: history.siblings }, version, step, SAME).then(() => true);
+  return replaceVersions(keys, { name, siblings: history.siblings }, version, step, SAME).then(() => true);
 }

@@ -6,24 +6,26 @@ import * as v from 'valibot';
 import { contextOfToken, type Store } from '../../../../p2p/index.ts';
 import { isReader } from '../../../base/engine/access.ts';
 import type { Engine } from '../../../base/engine/engine.ts';
+import { mergesAutomatically, type Keys } from '../../../base/engine/keys.ts';
 import { workerRankOf } from '../../../base/engine/turns.ts';
 import { savedRows } from '../../../base/runtime/saved.ts';
 import type { Scope } from '../../../base/runtime/scope.ts';
 import { WorkQueue } from '../../../base/runtime/work-queue.ts';
 import type { KeyName } from '../../../contract/index.ts';
+import { awaitDeletedVersions } from '../deleted/awaited.ts';
 import { carryDeletions } from '../deleted/deleted.ts';
 import { mergeExpired } from '../deleted/expired.ts';
+import type { MovingKeys } from '../moving-keys.ts';
 import { followMoves } from './follow.ts';
 import { loadLineage } from '../record/lineage.ts';
 import { departuresIn, logOf } from '../record/marks.ts';
-import { isFollowedIn, type MovePorts } from '../ports.ts';
 import { expireUnedited } from '../deleted/unedited-expiry.ts';
 import { isUnproven } from '../proofs/proof.ts';
 
 export interface LateDeletionsInit {
   readonly engine: Engine;
   readonly store: Pick<Store, 'meta' | 'commit'>;
-  readonly moves: MovePorts;
+  readonly keys: MovingKeys;
   readonly self: string;
 }
 
@@ -32,17 +34,21 @@ const TURN_MS = 2_000;
 const FAILURE = 'A deletion could not be reconciled with a move or an edit.';
 const schema = v.object({ bucket: v.string(), key: v.string() });
 
-export async function followLateDeletions(
-  scope: Scope,
-  { engine, store, moves, self }: LateDeletionsInit,
-): Promise<void> {
+/** Starts the repairs that the merge scheduler does not run. Returns the `awaitDeleted` of the member's keys. */
+export async function startRepairs(scope: Scope, init: LateDeletionsInit) {
+  const awaitDeleted = await awaitDeletedVersions(scope, init.store, init.keys);
+  await followLateDeletions(scope, { ...init, keys: { ...init.keys, awaitDeleted } });
+  return awaitDeleted;
+}
+
+async function followLateDeletions(scope: Scope, { engine, store, keys, self }: LateDeletionsInit): Promise<void> {
   const rows = savedRows(store, 'late-deletion/1/', { schema });
   const queue = new WorkQueue<KeyName>(scope, {
     idOf: logOf,
     failure: FAILURE,
     isDetached: true,
     async run(name) {
-      const isDone = isReader(engine) || (await reconcile(moves, name).catch(isUnproven));
+      const isDone = isReader(engine) || (await reconcile(keys, name).catch(isUnproven));
       if (isDone) await rows.remove(logOf(name));
       return isDone ? 'done' : 'retry';
     },
@@ -54,9 +60,9 @@ export async function followLateDeletions(
       const hasMetMove =
         (kind === 'delete' || kind === 'resolved') &&
         !isMove &&
-        isFollowedIn(moves, bucket) &&
+        mergesAutomatically(keys, bucket) &&
         departuresIn(contextOfToken(bucket, key, notice.context())).length > 0;
-      if (!hasMetMove && !hasExpiredChanges && !(hidesExpiry && isFollowedIn(moves, bucket))) return;
+      if (!hasMetMove && !hasExpiredChanges && !(hidesExpiry && mergesAutomatically(keys, bucket))) return;
       rows.put(logOf(notice), { bucket, key }).catch((error: unknown) => scope.log('debug', FAILURE, { err: error }));
       queue.add({ bucket, key }, TURN_MS * (1 + workerRankOf({ engine, self }, notice)));
     }),
@@ -65,16 +71,16 @@ export async function followLateDeletions(
 }
 
 /** Returns false if the key needs another attempt. */
-async function reconcile(ports: MovePorts, name: KeyName): Promise<boolean> {
-  const first = await ports.keys.read(name);
-  if (first.overruled !== undefined && isFollowedIn(ports, name.bucket)) {
-    const history = { ...(await ports.keys.history(name)), siblings: first.overruled };
-    const lineage = await loadLineage(ports, name, first, history.versions);
-    if (!lineage.isComplete || !(await carryDeletions(ports, { name, lineage, history }))) return false;
+async function reconcile(keys: Keys, name: KeyName): Promise<boolean> {
+  const first = await keys.read(name);
+  if (first.overruled !== undefined && mergesAutomatically(keys, name.bucket)) {
+    const history = { ...(await keys.history(name)), siblings: first.overruled };
+    const lineage = await loadLineage(keys, name, first, history.versions);
+    if (!lineage.isComplete || !(await carryDeletions(keys, { name, lineage, history }))) return false;
   }
-  const followed = isFollowedIn(ports, name.bucket) ? await followMoves(ports, name, first) : undefined;
+  const followed = mergesAutomatically(keys, name.bucket) ? await followMoves(keys, name, first) : undefined;
   if (followed?.state === 'waiting') return false;
-  const unedited = followed && (await expireUnedited(ports, name, followed.read));
+  const unedited = followed && (await expireUnedited(keys, name, followed.read));
   if (unedited !== undefined) return unedited === 'expired';
-  return (followed?.read ?? first).expiries === undefined || mergeExpired(ports, name);
+  return (followed?.read ?? first).expiries === undefined || mergeExpired(keys, name);
 }

@@ -1,6 +1,6 @@
 /** Avoids merge conflicts on a line where one side has only an automatic link rewrite: the other side's line wins. */
 import type { ReadSibling } from '../../../../p2p/index.ts';
-import { utf8TextOf } from '../record/counted.ts';
+import { utf8TextOf } from '../../../base/formats/values.ts';
 
 /** A write that changed only links, and the version that it replaced. */
 export interface Relink {

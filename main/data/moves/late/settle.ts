@@ -1,17 +1,17 @@
 /** The step that the merge scheduler runs before it merges a conflict. */
 import { difference, MOVES_BUCKET, union, type ReadOutcome, type ReadSibling } from '../../../../p2p/index.ts';
 import { isByMember, writeKind, writeTraits } from '../../../../p2p/write-id.ts';
+import type { Keys } from '../../../base/engine/keys.ts';
+import { aligned, alignedRead, isSameRecord, needsAligning } from '../../../base/formats/aligning.ts';
 import type { KeyName } from '../../../contract/index.ts';
-import { aligned, alignedRead, counted, isSameRecord, marksFor, needsAligning } from '../record/counted.ts';
+import { counted, marksFor } from '../record/counted.ts';
 import { isOneNote, needsFollowing, type Followed } from './follow.ts';
 import { loadLineage } from '../record/lineage.ts';
-import { covering, hashOfParts, isLive } from '../../../base/formats/versions.ts';
+import { covering, hashOfParts, isLive, isSame } from '../../../base/formats/versions.ts';
 import { arrivalsIn, hasCarried, isBirth } from '../record/marks.ts';
 import { mergedOf, tracedRounds } from './merge-base.ts';
 import { followAndSeparate } from '../moving/move-key.ts';
-import type { MovePorts } from '../ports.ts';
 import { resolveLog } from './rivals.ts';
-import { isSame } from '../moving/writes.ts';
 import { keyId } from '../../../shared/same-key.ts';
 import { SAME, whyUnproven } from '../proofs/proof.ts';
 import { replaceVersions } from '../proofs/replace.ts';
@@ -20,32 +20,32 @@ import { replaceVersions } from '../proofs/replace.ts';
 const TRACED_MAX = 5;
 
 /** Returns `undefined` at once if neither a move nor a movement of a count is involved. */
-export function settleMoves(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise<Followed> | undefined {
+export function settleMoves(keys: Keys, name: KeyName, read: ReadOutcome): Promise<Followed> | undefined {
   const isInvolved = needsFollowing(read) || needsAligning(read) || areEqualCopies(read) || needsTracing(read);
   if (name.bucket !== MOVES_BUCKET && !isInvolved) return undefined;
   // After a failed proof, the conflict waits for a person or for another sibling.
-  const { failedProofs } = ports.keys.engine;
+  const { failedProofs } = keys.engine;
   const conflict = hashOfParts(keyId(name), ...read.siblings.map(({ dot }) => dot).toSorted());
   if (failedProofs?.has(conflict) === true) return Promise.resolve({ state: 'several-notes', read });
-  return settle(ports, name, read).catch((error: unknown) => {
+  return settle(keys, name, read).catch((error: unknown) => {
     if (whyUnproven(error) === 'pending') return { state: 'waiting', read };
     failedProofs?.add(conflict);
     return { state: 'several-notes', read };
   });
 }
 
-async function settle(ports: MovePorts, name: KeyName, first: ReadOutcome): Promise<Followed> {
+async function settle(keys: Keys, name: KeyName, first: ReadOutcome): Promise<Followed> {
   if (name.bucket === MOVES_BUCKET)
-    return { state: (await resolveLog(ports, name.key, first)) ? 'several-notes' : 'waiting', read: first };
-  const followed = await followAndSeparate(ports, name, first);
-  const added = needsAddingUp(followed) ? await addUp(ports, name, followed) : followed;
+    return { state: (await resolveLog(keys, name.key, first)) ? 'several-notes' : 'waiting', read: first };
+  const followed = await followAndSeparate(keys, name, first);
+  const added = needsAddingUp(followed) ? await addUp(keys, name, followed) : followed;
   // The base at this key may predate the record's arrival, and is then not an ancestor of its siblings.
   const read = added.state === 'one-note' ? added.read : withoutBases(added.read);
   if (added.state === 'waiting' || !needsTracing(read)) return added;
-  if (added.state === 'several-notes' && !isOneNote(await loadLineage(ports, name, read), read)) return added;
-  const all = await Promise.all(followed.read.siblings.map((one) => counted(ports, name, one)));
+  if (added.state === 'several-notes' && !isOneNote(await loadLineage(keys, name, read), read)) return added;
+  const all = await Promise.all(followed.read.siblings.map((one) => counted(keys, name, one)));
   const rounds = await tracedRounds(
-    ports,
+    keys,
     all.map((one) => ({ ...aligned(one, all), name })),
   );
   return rounds === undefined ? added : { ...added, state: 'one-note', read: { ...read, rounds } };
@@ -86,17 +86,17 @@ function areEqualCopies({ siblings }: ReadOutcome): boolean {
 }
 
 /** Aligns the siblings, and writes their sum if only movements differ. A sum needs no base and offers no undo. */
-async function addUp(ports: MovePorts, name: KeyName, followed: Followed): Promise<Followed> {
-  const { read, siblings, sum } = await alignedRead(ports, name, followed.read);
+async function addUp(keys: Keys, name: KeyName, followed: Followed): Promise<Followed> {
+  const { read, siblings, sum } = await alignedRead(followed.read, counted.bind(undefined, keys, name));
   const [first] = siblings;
   if (first === undefined || !siblings.every((one) => isSameRecord(one, first)))
     return { state: 'several-notes', read };
   const covered = covering(read.siblings);
-  const marks = await marksFor(ports, name, covered, first);
+  const marks = await marksFor(keys, name, covered, first);
   if (sum === undefined) return { state: followed.state, read, marks };
   const id = read.siblings.map(({ dot }) => dot).toSorted();
   await replaceVersions(
-    ports,
+    keys,
     { name, siblings: followed.read.siblings },
     sum.version,
     { id, past: union(covered, marks) },

@@ -1,10 +1,11 @@
 /** Finds a record's current key and state, starting from any key that it has had. */
 import { contextOfToken, union, type CausalContext, type ReadOutcome } from '../../../../p2p/index.ts';
+import { type Keys, mergesAutomatically } from '../../../base/engine/keys.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import { isSameKey } from '../../../shared/same-key.ts';
 import { movesTo } from './earlier.ts';
 import { HOPS_MAX, Lineage, moveContextParts } from '../record/lineage.ts';
-import { contextOf, hashOfParts, isLive } from '../../../base/formats/versions.ts';
+import { contextOf, hashOfParts, hasMark, isDeparture, isLive } from '../../../base/formats/versions.ts';
 import {
   arrivalMark,
   arrivalsIn,
@@ -13,35 +14,32 @@ import {
   departureMark,
   departuresIn,
   hasLeftTeam,
-  hasMark,
   isEnded,
   hasBackupImportMark,
   logOf,
 } from '../record/marks.ts';
 import { ABANDONED_MS, EMPTY_LOG, type Move, type MoveLog, readLog } from '../record/move-log.ts';
-import { isFollowedIn, type MovePorts } from '../ports.ts';
 import { isDisplaced, knownLineage, originsOf, stayOf, staysOf } from '../record/origin.ts';
 import { ARRIVING, followSighting, type Located, NO_TRACE, type Sighted, sightingOf } from './sightings.ts';
-import { isDeparture } from '../moving/writes.ts';
 
 export type { Located };
 
 /** Refers to a record by its origin, or by a context that it had at the key, as releases up to 0.3 did. */
 export type RecordRef = (KeyName & { readonly origin: string }) | Sighted;
 
-export async function locate(ports: MovePorts, ref: RecordRef): Promise<Located> {
+export async function locate(keys: Keys, ref: RecordRef): Promise<Located> {
   const name = { bucket: ref.bucket, key: ref.key };
-  if ('origin' in ref) return followOrigin(ports, [name], ref.origin);
-  const sighted = await followSighting(ports, ref);
+  if ('origin' in ref) return followOrigin(keys, [name], ref.origin);
+  const sighted = await followSighting(keys, ref);
   if (sighted.state === 'live' || sighted === ARRIVING) return sighted;
   // Without a birth or a move, the origin is a hash of the key, which recurs once the key's deletion is collected.
   if (sighted === NO_TRACE && arrivalsIn(ref.context).length === 0) return sighted;
-  const lineage = await knownLineage(ports, name, ref.context);
+  const lineage = await knownLineage(keys, name, ref.context);
   const stays = lineage.isComplete ? staysOf(lineage, ref.context) : [];
   // The key may also have had the deletion of another record that was created there apart.
   const kept = stays.filter((stay) => deletionsOf(ref.context, stay) === 0);
   const [origin] = originsOf(name, ref.context, kept.length > 0 ? kept : stays);
-  const found = origin === undefined ? NO_TRACE : await followOrigin(ports, await keysUpTo(ports, ref), origin);
+  const found = origin === undefined ? NO_TRACE : await followOrigin(keys, await keysUpTo(keys, ref), origin);
   if (found.state === 'unknown') return sighted;
   // The sighting leads to no live record. Only a restore can have revived it, and a restore leaves a mark.
   // Below level 2, after an import into another team, a record that replaced it has the same origin.
@@ -49,28 +47,28 @@ export async function locate(ports: MovePorts, ref: RecordRef): Promise<Located>
   const restored = found.siblings.find(
     (one) => isLive(one) && (arrivalsIn(one.past).length > 0 || (hasBackupImportMark(one.past) && !mayBeSuccessor)),
   );
-  if (restored !== undefined && isFollowedIn(ports, found.name.bucket))
+  if (restored !== undefined && mergesAutomatically(keys, found.name.bucket))
     return { ...found, update: sightingOf(found.name, found.read, restored) };
   return found.state === 'departed' || (found.state === 'deleted' && sighted === NO_TRACE) ? found : sighted;
 }
 
 /** The sighted key and the record's earlier keys. A backup may have restored the record at any of them. */
-async function keysUpTo(ports: MovePorts, { bucket, key, context }: Sighted): Promise<readonly KeyName[]> {
-  const moves = await movesTo(ports, { bucket, key }, context);
+async function keysUpTo(keys: Keys, { bucket, key, context }: Sighted): Promise<readonly KeyName[]> {
+  const moves = await movesTo(keys, { bucket, key }, context);
   return [{ bucket, key }, ...moves.map(({ from }) => from)];
 }
 
 /** Follows the log even if a key lacks the departure mark: its tombstone may be collected, or be from another team. */
-async function followOrigin(ports: MovePorts, names: readonly KeyName[], origin: string): Promise<Located> {
+async function followOrigin(keys: Keys, names: readonly KeyName[], origin: string): Promise<Located> {
   const origins = new Set([origin]);
-  const keys = new Map<string, KeyNow>();
+  const known = new Map<string, KeyNow>();
   const followed = new Set<string>();
   const queue: { readonly name: KeyName; readonly awaited?: Move }[] = names.map((name) => ({ name }));
   let result = NO_TRACE;
   for (const { name, awaited } of queue) {
-    const now = keys.get(logOf(name)) ?? (await readKey(ports, name, origins));
-    keys.set(logOf(name), now);
-    const { found, moves } = search(ports, now, origins);
+    const now = known.get(logOf(name)) ?? (await readKey(keys, name, origins));
+    known.set(logOf(name), now);
+    const { found, moves } = search(keys, now, origins);
     if (found.state === 'live') return found;
     if (awaited !== undefined && !hasMark(now.context, arrivalMark(awaited.arrival))) result = ARRIVING;
     if (weightOf(found) > weightOf(result)) result = found;
@@ -79,10 +77,10 @@ async function followOrigin(ports: MovePorts, names: readonly KeyName[], origin:
       followed.add(move.id);
       // Releases up to 0.3 did not mark the origin of a note or file that they moved.
       origins.add(hashOfParts(logOf(move.to), stayOf(move.arrival)));
-      const isDue = hasMark(now.context, departureMark(move)) && ports.clock.wallMs() - move.at < ABANDONED_MS;
+      const isDue = hasMark(now.context, departureMark(move)) && keys.clock.wallMs() - move.at < ABANDONED_MS;
       queue.push({ name: move.to, ...(isDue && { awaited: move }) });
     }
-    if (found.state === 'deleted') queue.push(...winnersIn(now.log).filter((one) => !keys.has(logOf(one.name))));
+    if (found.state === 'deleted') queue.push(...winnersIn(now.log).filter((one) => !known.has(logOf(one.name))));
   }
   return result;
 }
@@ -107,16 +105,16 @@ interface KeyNow {
 }
 
 /** Reads a key, and its move log unless the record is found live there. The usual case thus costs one read. */
-async function readKey(ports: MovePorts, name: KeyName, origins: Set<string>): Promise<KeyNow> {
-  const read = await ports.keys.read(name);
+async function readKey(keys: Keys, name: KeyName, origins: Set<string>): Promise<KeyNow> {
+  const read = await keys.read(name);
   const context = union(contextOf(read), contextOfToken(name.bucket, name.key, read.context));
   const now = { name, read, context, log: EMPTY_LOG };
-  return search(ports, now, origins).found.state === 'live' ? now : { ...now, log: await readLog(ports, logOf(name)) };
+  return search(keys, now, origins).found.state === 'live' ? now : { ...now, log: await readLog(keys, logOf(name)) };
 }
 
 /** Finds the record at one key, and its moves away from there. Adds the origins of records merged with it to `origins`. */
 function search(
-  ports: MovePorts,
+  keys: Keys,
   { name, read, context, log }: KeyNow,
   origins: Set<string>,
 ): { readonly found: Located; readonly moves: readonly Move[] } {
@@ -136,7 +134,7 @@ function search(
       if (hasMark(context, departureMark(move))) for (const stay of stays) left.add(stay);
     }
   // In a last-writer-wins bucket, a write without a context replaces the record but lacks its marks: use the key's.
-  const ofKey = ports.bucketSettings(name.bucket).resolution === 'lww' ? [context] : [];
+  const ofKey = keys.bucketSettings(name.bucket).resolution === 'lww' ? [context] : [];
   const isHere = (past: CausalContext): boolean => {
     const stays = staysOf(lineage, past);
     return isOwn(past, stays) && !stays.some((stay) => left.has(stay));

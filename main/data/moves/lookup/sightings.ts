@@ -1,14 +1,13 @@
 /** Finds a record from a sighting, using the marks that the key's context has gained since. */
 import { covers, EMPTY_CONTEXT, foreignActor, intersection, unionOf } from '../../../../p2p/index.ts';
 import type { CausalContext, ReadOutcome, ReadSibling } from '../../../../p2p/index.ts';
+import type { Keys } from '../../../base/engine/keys.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import { type Home, homeAfter, type Lineage, loadLineage } from '../record/lineage.ts';
-import { contextOf, covering, dotOf, isLive } from '../../../base/formats/versions.ts';
+import { contextOf, covering, dotOf, isDeparture, isLive } from '../../../base/formats/versions.ts';
 import { arrivalMark, arrivalsIn, departuresIn, isEnded, originMark, originsIn } from '../record/marks.ts';
 import type { Move } from '../record/move-log.ts';
-import type { MovePorts } from '../ports.ts';
 import { hasDeleted, isDisplaced, stayOf } from '../record/origin.ts';
-import { isDeparture } from '../moving/writes.ts';
 
 /** Where a record was seen at some time. Permanent ids store this, to find the record again later. */
 export interface Sighting extends KeyName {
@@ -47,9 +46,9 @@ export function sightingOf({ bucket, key }: KeyName, read: ReadOutcome, { dot }:
   return { bucket, key, context: contextOf(read), dot };
 }
 
-export async function followSighting(ports: MovePorts, sighting: Sighted): Promise<Located> {
+export async function followSighting(keys: Keys, sighting: Sighted): Promise<Located> {
   const name = { bucket: sighting.bucket, key: sighting.key };
-  const read = await ports.keys.read(name);
+  const read = await keys.read(name);
   const context = contextOf(read);
   const imports = importsSince(sighting, context);
   if (imports === undefined) return NO_TRACE;
@@ -59,16 +58,16 @@ export async function followSighting(ports: MovePorts, sighting: Sighted): Promi
   const isSwapped = arrivalsIn(seen).some((arrival) => isEnded(context, arrival) !== isEnded(seen, arrival));
   if (newDepartures(context, seen).length + newArrivals(context, seen).length === 0 && !isSwapped)
     return unmoved(sighting, read, imports > 0);
-  const { versions } = await ports.keys.history(name);
-  const lineage = await loadLineage(ports, sighting, read, [...versions, ...sightedVersion(sighting, read)]);
+  const { versions } = await keys.history(name);
+  const lineage = await loadLineage(keys, sighting, read, [...versions, ...sightedVersion(sighting, read)]);
   if (!lineage.isComplete) return ARRIVING;
-  const hasAncestry = imports === 0 && !isLastWriterWins(ports, sighting);
+  const hasAncestry = imports === 0 && !isLastWriterWins(keys, sighting);
   const dropped = newDepartures(context, seen).filter((id) => !lineage.moves.some((move) => move.id === id));
   const moves = lineage.moves.filter((move) => !departuresIn(move.context).some((id) => dropped.includes(id)));
   const move = hasAncestry ? moves.find((one) => lineage.hasTaken(one, seen)) : firstMove(moves, seen);
   if (move !== undefined) {
-    const home = await homeAfter(ports, move);
-    return home === undefined ? ARRIVING : atHome(ports, home);
+    const home = await homeAfter(keys, move);
+    return home === undefined ? ARRIVING : atHome(keys, home);
   }
   const stayed = hasAncestry && dropped.length === 0 ? staying(sighting, { read, lineage, versions }) : undefined;
   return stayed ?? replaced(sighting, read);
@@ -106,13 +105,13 @@ function firstMove(moves: readonly Move[], seen: CausalContext): Move | undefine
 }
 
 /** In such a bucket, a write without a context replaces the record, yet does not descend from it. */
-function isLastWriterWins({ bucketSettings }: MovePorts, { bucket }: KeyName): boolean {
+function isLastWriterWins({ bucketSettings }: Keys, { bucket }: KeyName): boolean {
   return bucketSettings(bucket).resolution === 'lww';
 }
 
-function atHome(ports: MovePorts, { name, arrival, read, lineage }: Home): Located {
+function atHome(keys: Keys, { name, arrival, read, lineage }: Home): Located {
   const pastOf = (one: ReadSibling): CausalContext =>
-    isLastWriterWins(ports, name) ? contextOf(read) : covering([one]);
+    isLastWriterWins(keys, name) ? contextOf(read) : covering([one]);
   const own = read.siblings.filter(
     (one) => !isDeparture(one) && lineage.hasArrival(pastOf(one), arrival) && !isDisplaced(lineage, one, read.siblings),
   );

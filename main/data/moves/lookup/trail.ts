@@ -1,31 +1,39 @@
 /** Reads across moves: a record's new key, its versions at earlier keys, and the title from a rival move. */
 import { covers } from '../../../../p2p/index.ts';
 import type { CausalContext, EarlierVersion, HistoryOutcome, KeyState, ReadSibling } from '../../../../p2p/index.ts';
+import { type Keys, type KeysOptions, mergesAutomatically, openKeys } from '../../../base/engine/keys.ts';
+import type { KeyEngine } from '../../../base/engine/steps.ts';
 import { hasSameValue } from '../../../base/formats/values.ts';
-import type { KeyName } from '../../../contract/index.ts';
+import type { KeyName, ReadResult } from '../../../contract/index.ts';
 import { groupBy } from '../../../shared/group-by.ts';
 import { homeAfter, HOPS_MAX, loadLineage, moveContextParts, readKeyHistory } from '../record/lineage.ts';
 import type { KeyHistory, Lineage } from '../record/lineage.ts';
-import { covering, dotOf, isLive } from '../../../base/formats/versions.ts';
-import { arrivalsIn, deletionsOf, departuresIn, isBirth, logOf, openQuestionsIn } from '../record/marks.ts';
+import { covering, dotOf, isDeparture, isLive } from '../../../base/formats/versions.ts';
+import {
+  arrivalsIn,
+  deletionsOf,
+  departuresIn,
+  hasQuestions,
+  isBirth,
+  logOf,
+  openQuestionsIn,
+} from '../record/marks.ts';
 import type { Arrival, MoveRef } from '../record/marks.ts';
 import { type Move, readMoves } from '../record/move-log.ts';
-import { isFollowedIn, type MovePorts } from '../ports.ts';
 import { originsOf, sharesStay, stayOf, staysOf } from '../record/origin.ts';
-import { isDeparture } from '../moving/writes.ts';
 
 /**
  * The key of the note that last left `name`. `undefined` if no note left, if another note has been there since, or if
  * a late edit cannot follow and a user has to decide.
  */
-export async function movedTo(ports: MovePorts, name: KeyName, state: KeyState): Promise<KeyName | undefined> {
+export async function movedTo(keys: Keys, name: KeyName, state: KeyState): Promise<KeyName | undefined> {
   const { siblings } = state;
   if (!siblings.some(isDeparture)) return undefined;
-  const lineage = await loadLineage(ports, name, state);
+  const lineage = await loadLineage(keys, name, state);
   const move = lineage.lastMove;
   if (move === undefined || siblings.some((one) => !isDeparture(one) && !lineage.departureOf(one))) return undefined;
-  const home = (await homeAfter(ports, move))?.name ?? move.to;
-  const canFollow = isFollowedIn(ports, name.bucket) && ports.bucketSettings(home.bucket).resolution !== 'lww';
+  const home = (await homeAfter(keys, move))?.name ?? move.to;
+  const canFollow = mergesAutomatically(keys, name.bucket) && keys.bucketSettings(home.bucket).resolution !== 'lww';
   return canFollow || !siblings.some(isLive) ? home : undefined;
 }
 
@@ -55,7 +63,7 @@ interface Hop {
  * @param withLate Whether to list the versions of a live note that were written concurrently with its moves.
  */
 export async function loadHistoryTrail(
-  ports: MovePorts,
+  keys: Keys,
   name: KeyName,
   history: HistoryOutcome,
   { withLate = true } = {},
@@ -65,7 +73,7 @@ export async function loadHistoryTrail(
   const isPlain = arrivalsIn(context).length + departuresIn(context).length === 0;
   // A vacated key keeps the history of the note that left.
   if (isPlain || siblings.every(isDeparture)) return history;
-  const lineage = await loadLineage(ports, name, history, history.versions);
+  const lineage = await loadLineage(keys, name, history, history.versions);
   const silent = new Set(history.silent);
   let { isWhole } = history;
   let arrivals = lastArrivalsOf(name, lineage, context);
@@ -73,16 +81,16 @@ export async function loadHistoryTrail(
   const here = splitByOrigin(name, lineage, context, history.versions);
   const hops: Hop[] = [];
   // A note that moves back and forth passes the same keys again.
-  const keys = new Map([[logOf(name), { name, history, lineage }]]);
+  const known = new Map([[logOf(name), { name, history, lineage }]]);
   const read = async (key: KeyName): Promise<KeyHistory> => {
-    const found = keys.get(logOf(key)) ?? (await readKeyHistory(ports, key));
-    keys.set(logOf(key), found);
+    const found = known.get(logOf(key)) ?? (await readKeyHistory(keys, key));
+    known.set(logOf(key), found);
     return found;
   };
   const followed = new Set<string>();
   const follow = async ({ log, id }: Arrival): Promise<Move | undefined> => {
     followed.add(log + id);
-    return keys.get(log)?.lineage.moves.find((one) => one.id === id) ?? (await findMove(ports, { log, id }));
+    return known.get(log)?.lineage.moves.find((one) => one.id === id) ?? (await findMove(keys, { log, id }));
   };
   const listed = new Set<EarlierVersion>(here.own);
   while (arrivals.length > 0 && hops.length < HOPS_MAX) {
@@ -111,7 +119,7 @@ export async function loadHistoryTrail(
   }
   const earlier =
     withLate && siblings.some(isLive)
-      ? await withLateVersions(ports, read, hops, [...siblings, ...here.own])
+      ? await withLateVersions(keys, read, hops, [...siblings, ...here.own])
       : hops.flatMap(({ own }) => own);
   const versions = [...here.own, ...earlier];
   const unbroken = Math.min(history.unbroken, versions.length);
@@ -136,7 +144,7 @@ function lastArrivalsOf(name: KeyName, lineage: Lineage, context: CausalContext)
 
 /** Lists each hop's late versions before its own. A late edit that was carried unchanged is listed only at its new key. */
 async function withLateVersions(
-  ports: MovePorts,
+  keys: Keys,
   read: (name: KeyName) => Promise<KeyHistory>,
   hops: readonly Hop[],
   newer: readonly ReadSibling[],
@@ -145,7 +153,7 @@ async function withLateVersions(
   const visited = new Set(hops.flatMap(({ moves }) => moves.map(({ arrival }) => arrival.id)));
   const versions: TrailVersion[] = [];
   for (const { moves, own } of hops) {
-    for (const move of moves.filter(({ from }) => isFollowedIn(ports, from.bucket)))
+    for (const move of moves.filter(({ from }) => mergesAutomatically(keys, from.bucket)))
       for (const late of await lateVersions(read, move, visited)) {
         if (listed.some((one) => hasSameValue(one, late))) continue;
         listed.push(late);
@@ -227,29 +235,45 @@ function splitByOrigin(
 }
 
 /** The key that a rival move chose for the record. `undefined` once a user has chosen between the two titles. */
-export async function findRivalMoveTarget(
-  ports: MovePorts,
-  name: KeyName,
-  state: KeyState,
-): Promise<KeyName | undefined> {
+export async function findRivalMoveTarget(keys: Keys, name: KeyName, state: KeyState): Promise<KeyName | undefined> {
   const { siblings } = state;
   const context = covering(siblings);
   const questions = openQuestionsIn(context);
   if (questions.length === 0 || !siblings.some(isLive)) return undefined;
-  const lineage = await loadLineage(ports, name, state);
+  const lineage = await loadLineage(keys, name, state);
   const isHere = (arrival: Arrival): boolean =>
     siblings.some((one) => isLive(one) && lineage.hasArrival(one.past, arrival));
   const earlier = lineage.seenBy(context).flatMap((move) => openQuestionsIn(move.context).map(({ id }) => id));
   for (const question of questions.filter(({ id }) => !earlier.includes(id))) {
-    const join = await findMove(ports, question);
+    const join = await findMove(keys, question);
     if (join === undefined) return undefined;
     // Another record inherits the mark if the question's record was deleted here, or was leaving as the mark arrived.
-    const home = isHere(join.arrival) ? join : await homeAfter(ports, join);
+    const home = isHere(join.arrival) ? join : await homeAfter(keys, join);
     if (home === undefined || isHere(home.arrival)) return join.from;
   }
   return undefined;
 }
 
-export async function findMove(ports: MovePorts, { log, id }: MoveRef): Promise<Move | undefined> {
-  return isBirth({ log, id }) ? undefined : (await readMoves(ports, log)).find((move) => move.id === id);
+export async function findMove(keys: Keys, { log, id }: MoveRef): Promise<Move | undefined> {
+  return isBirth({ log, id }) ? undefined : (await readMoves(keys, log)).find((move) => move.id === id);
+}
+
+/**
+ * The record's new key, and the key that a rival move chose. A log that cannot be read yields neither.
+ * Returns `undefined` at once for a key that no move has left or disputed.
+ */
+export function findOtherKeys(
+  engine: KeyEngine,
+  { bucket, key, timeoutMs }: KeyName & Pick<KeysOptions, 'timeoutMs'>,
+  state: KeyState,
+): Promise<Pick<ReadResult, 'movedTo' | 'otherTitle'>> | undefined {
+  if (!state.siblings.some((one) => isDeparture(one) || hasQuestions(one.past))) return undefined;
+  const keys = openKeys(engine, { timeoutMs });
+  const finding = [movedTo, findRivalMoveTarget].map((find) =>
+    find(keys, { bucket, key }, state).catch(() => undefined),
+  );
+  return Promise.all(finding).then(([to, otherTitle]) => ({
+    ...(to && { movedTo: to }),
+    ...(otherTitle && { otherTitle }),
+  }));
 }

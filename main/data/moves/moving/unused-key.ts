@@ -1,10 +1,10 @@
 import { KEY_BYTES_MAX } from '../../../../p2p/bounds.ts';
 import type { ReadSibling } from '../../../../p2p/index.ts';
+import type { Keys } from '../../../base/engine/keys.ts';
 import { ApiError } from '../../../contract/api-error.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import { splitExtension } from '../../../base/formats/name-type.ts';
 import { toKey } from '../../../base/formats/names.ts';
-import type { MovePorts } from '../ports.ts';
 import { t } from '../../../shared/messages/errors.ts';
 
 const NUMBER_MAX = 1_000;
@@ -16,7 +16,7 @@ const NUMBER_MAX = 1_000;
  * @throws ApiError `KEY_EXISTS`, `BAD_REQUEST`.
  */
 export async function unusedKey(
-  { keys }: MovePorts,
+  keys: Keys,
   { bucket, key }: KeyName,
   isUsable: (siblings: readonly ReadSibling[], name: KeyName) => boolean = (siblings) => siblings.length === 0,
 ): Promise<KeyName> {

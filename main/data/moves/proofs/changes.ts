@@ -1,7 +1,7 @@
 /** Compares the versions of a record unit by unit, to check a merge or a deletion. It uses no merge base. */
 import { isByMember, writeKind, writeTraits } from '../../../../p2p/write-id.ts';
+import { type Content, isSame } from '../../../base/formats/versions.ts';
 import type { MergeKind } from '../../../shared/merge/versions.ts';
-import { type Content, isSame } from '../moving/writes.ts';
 import { hasCarried } from '../record/marks.ts';
 import { countUnits, differOnlyInLinks, listUnits, type Units } from './units.ts';
 import { isRoot, type Node, type VersionGraph } from './version-graph.ts';

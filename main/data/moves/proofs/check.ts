@@ -5,11 +5,10 @@
 import type { CausalContext, ReadSibling } from '../../../../p2p/index.ts';
 import { isByMember } from '../../../../p2p/write-id.ts';
 import { hashOfCanonical, mergeVersionOf } from '../../../base/formats/values.ts';
-import { isIn, isLive } from '../../../base/formats/versions.ts';
+import { type Content, hasMark, isIn, isLive } from '../../../base/formats/versions.ts';
 import { withField } from '../../../shared/fields/record.ts';
 import { mergeKindOf } from '../../../shared/merge/versions.ts';
-import type { Content } from '../moving/writes.ts';
-import { arrivalMark, carriedMark, hasMark } from '../record/marks.ts';
+import { arrivalMark, carriedMark } from '../record/marks.ts';
 import type { Move } from '../record/move-log.ts';
 import { Changes } from './changes.ts';
 import { differOnlyInLinks, type Units } from './units.ts';

@@ -1,16 +1,16 @@
 /** Gathers what a proof needs, has `check.ts` decide, and reports a failure. */
 import { type CausalContext, EMPTY_CONTEXT, type ReadSibling, union } from '../../../../p2p/index.ts';
-import { covering, dotsOf, isIn, isLive } from '../../../base/formats/versions.ts';
+import type { Keys } from '../../../base/engine/keys.ts';
+import { alignerFor, type Counted } from '../../../base/formats/aligning.ts';
+import { type Content, covering, dotsOf, hasMark, isIn, isLive, isSame } from '../../../base/formats/versions.ts';
 import { ApiError } from '../../../contract/api-error.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import { t } from '../../../shared/messages/errors.ts';
 import { isSameKey, keyId } from '../../../shared/same-key.ts';
-import { type Content, isSame } from '../moving/writes.ts';
-import type { MovePorts } from '../ports.ts';
 import type { Evidence, VersionAt } from '../record/acts.ts';
-import { alignerFor, counted, type Counted, countedIn } from '../record/counted.ts';
+import { counted, countedIn } from '../record/counted.ts';
 import { moveContextParts } from '../record/lineage.ts';
-import { hasMark, recoveredMark } from '../record/marks.ts';
+import { recoveredMark } from '../record/marks.ts';
 import { ABANDONED_MS, type Move } from '../record/move-log.ts';
 import { originsOf, staysOf, stayOf } from '../record/origin.ts';
 import { checkDeleted, checkMerged, compareOrigins, hasMarkOf, hasSameContent, isRelinked } from './check.ts';
@@ -45,7 +45,7 @@ export type Proof =
     }
   | { readonly kind: 'copied'; readonly copies: readonly Content[] }
   | Deleted
-  | { readonly kind: 'relinked'; readonly field?: string };
+  | { readonly kind: 'relinked'; readonly field?: string | undefined };
 
 export const SAME: Proof = { kind: 'same' };
 
@@ -96,25 +96,25 @@ export function isUnproven(error: unknown): boolean {
 }
 
 /** @throws UnprovenError, or ApiError `QUORUM_UNREACHABLE` if the proof cannot be checked yet. */
-export async function proveReplaced(ports: MovePorts, write: Write, version: ReadSibling, proof: Proof | undefined) {
+export async function proveReplaced(keys: Keys, write: Write, version: ReadSibling, proof: Proof | undefined) {
   const { name, content } = write;
-  if (proof?.kind === 'deleted') return proveDeleted(ports, name, version, proof);
+  if (proof?.kind === 'deleted') return proveDeleted(keys, name, version, proof);
   if (proof?.kind === 'merged') {
     const isInput = proof.inputs.some((one) => isSameKey(one.name, name) && one.version.dot === version.dot);
-    return isInput ? proveMerged(ports, proof, { result: content }) : refuse(ports, name, version, proof.kind);
+    return isInput ? proveMerged(keys, proof, { result: content }) : refuse(keys, name, version, proof.kind);
   }
-  const holds = proof !== undefined && (await holdsWithoutHistory(ports, write, version, proof));
-  return holds ? undefined : refuse(ports, name, version, proof?.kind ?? 'none');
+  const holds = proof !== undefined && (await holdsWithoutHistory(keys, write, version, proof));
+  return holds ? undefined : refuse(keys, name, version, proof?.kind ?? 'none');
 }
 
 async function holdsWithoutHistory(
-  ports: MovePorts,
+  keys: Keys,
   { name, content, context }: Write,
   version: ReadSibling,
   proof: Exclude<Proof, Merged | Deleted>,
 ): Promise<boolean> {
   if (proof.kind === 'relinked') return isRelinked(version, content, proof.field);
-  if (proof.kind === 'same') return 'dot' in content && isRepeated(ports, { name, version }, content, context);
+  if (proof.kind === 'same') return 'dot' in content && isRepeated(keys, { name, version }, content, context);
   if ('copies' in proof) return proof.copies.some((copy) => hasSameValue(copy, version));
   // Beside the version that has the edit, a write without it would look like its revert.
   const isMarked = ({ past }: ReadSibling): boolean => hasMarkOf(past, proof.move, version);
@@ -123,12 +123,12 @@ async function holdsWithoutHistory(
   return hasMarkOf(proof.marks, proof.move, version);
 }
 
-async function isRepeated(ports: MovePorts, { name, version }: VersionAt, source: ReadSibling, context: CausalContext) {
+async function isRepeated(keys: Keys, { name, version }: VersionAt, source: ReadSibling, context: CausalContext) {
   if (source.dot === version.dot && isSame(source, version)) return true;
   const [own, { origins }, { movements }] = await Promise.all([
-    counted(ports, name, version),
-    counted(ports, name, source),
-    counted(ports, name, { ...source, past: context }),
+    counted(keys, name, version),
+    counted(keys, name, source),
+    counted(keys, name, { ...source, past: context }),
   ]);
   const written = { version: source, origins, movements };
   const align = alignerFor([own, written]);
@@ -139,11 +139,11 @@ async function isRepeated(ports: MovePorts, { name, version }: VersionAt, source
  * Returns a predicate: are two origins known to be the same? A copy that a release up to 0.3 has made lacks the mark of
  * its origin, so the log entry of its move supplies that.
  */
-export function sameOriginIn({ keys, moves }: Evidence): (a: Counted, b: Counted) => boolean {
+export function sameOriginIn({ sites, moves }: Evidence): (a: Counted, b: Counted) => boolean {
   const sources = new Map<string | undefined, readonly string[]>();
   for (const move of moves) {
     const { from, to, versions } = move;
-    const lineage = keys.find(({ name }) => isSameKey(name, from))?.lineage;
+    const lineage = sites.find(({ name }) => isSameKey(name, from))?.lineage;
     const parts = moveContextParts(move).map((part) => (lineage ? originsOf(from, part, staysOf(lineage, part)) : []));
     const shared = parts[0]?.filter((origin) => parts.every((part) => part.includes(origin))) ?? [];
     if (versions.length > 0) sources.set(originsOf(to, EMPTY_CONTEXT, [stayOf(move)])[0], shared);
@@ -157,10 +157,10 @@ export function sameOriginIn({ keys, moves }: Evidence): (a: Counted, b: Counted
 }
 
 /** Checks a merge, or a base before it is written. It throws like `proveReplaced`. */
-export function proveMerged(ports: MovePorts, { inputs, evidence }: Merged, outcome: Outcome): void {
+export function proveMerged(keys: Keys, { inputs, evidence }: Merged, outcome: Outcome): void {
   const [a, b] = inputs;
   const isOneRecord = sameOriginIn(evidence);
-  if (!isOneRecord(a, b)) return refuse(ports, a.name, a.version, 'merged');
+  if (!isOneRecord(a, b)) return refuse(keys, a.name, a.version, 'merged');
   const isOwn = (version: Counted): boolean => inputs.some((one) => isOneRecord(one, version));
   const { graph, align } = buildGraph(evidence, inputs, isOwn);
   const [ours, theirs] = inputs.map(({ name, version }) => graph.find(name, version.dot));
@@ -170,28 +170,28 @@ export function proveMerged(ports: MovePorts, { inputs, evidence }: Merged, outc
   const checked = 'base' in outcome ? { base: own(outcome.base) } : { result: own(outcome.result) };
   const verdict = ours && theirs ? checkMerged(graph, [ours, theirs], checked) : 'fails';
   const latest = a.version.writtenAt > b.version.writtenAt ? a : b;
-  decide(ports, { ...latest, kind: 'merged', evidence }, verdict);
+  decide(keys, { ...latest, kind: 'merged', evidence }, verdict);
 }
 
 /** Checks that deletions have seen a version, which need not be a sibling. It throws like `proveReplaced`. */
 export async function proveDeleted(
-  ports: MovePorts,
+  keys: Keys,
   name: KeyName,
   version: ReadSibling | Pick<ReadSibling, 'dot' | 'past' | 'writtenAt'>,
   { by, evidence }: Deleted,
 ): Promise<undefined> {
-  const given = 'writeId' in version ? [await counted(ports, name, version)] : [];
+  const given = 'writeId' in version ? [await counted(keys, name, version)] : [];
   const { graph } = buildGraph(evidence, given, () => true);
   // A recovered edit was deleted before.
   const recovered = graph.nodes.filter(({ kept }) => kept && hasMark(version.past, recoveredMark(kept)));
   const seen = [...by, ...recovered.map((one) => ({ name: one.name, context: covering([one]) }))];
   const node = graph.find(name, version.dot);
-  decide(ports, { name, version, kind: 'deleted', evidence }, node ? checkDeleted(graph, node, seen) : 'unkept');
+  decide(keys, { name, version, kind: 'deleted', evidence }, node ? checkDeleted(graph, node, seen) : 'unkept');
 }
 
 /** @param given Versions that the histories may lack, or have with fewer movements. */
-function buildGraph({ keys, moves }: Evidence, given: readonly Value[], isWanted: (version: Counted) => boolean) {
-  const stored = keys.flatMap(({ name, lineage, values }) => values.map((one) => countedIn(lineage, name, one)));
+function buildGraph({ sites, moves }: Evidence, given: readonly Value[], isWanted: (version: Counted) => boolean) {
+  const stored = sites.flatMap(({ name, lineage, values }) => values.map((one) => countedIn(lineage, name, one)));
   const isSameWrite = (a: Value, b: Value): boolean =>
     isSameKey(a.name, b.name) && isIn(dotsOf([a.version]), b.version);
   const all = [...given, ...stored.filter((one) => isWanted(one) && !given.some((other) => isSameWrite(other, one)))];
@@ -211,14 +211,14 @@ interface Checked {
   readonly evidence: Evidence;
 }
 
-function decide(ports: MovePorts, { name, version, kind, evidence }: Checked, verdict: Verdict): void {
+function decide(keys: Keys, { name, version, kind, evidence }: Checked, verdict: Verdict): void {
   if (verdict === 'holds') return;
-  const mayArrive = evidence.isPartial && ports.clock.wallMs() - version.writtenAt <= ABANDONED_MS;
+  const mayArrive = evidence.isPartial && keys.clock.wallMs() - version.writtenAt <= ABANDONED_MS;
   if (verdict === 'unkept' && mayArrive) throw new PendingError();
-  refuse(ports, name, version, verdict === 'unkept' ? 'history' : kind);
+  refuse(keys, name, version, verdict === 'unkept' ? 'history' : kind);
 }
 
-function refuse({ keys }: MovePorts, name: KeyName, { dot }: Pick<ReadSibling, 'dot'>, proof: string): never {
+function refuse(keys: Keys, name: KeyName, { dot }: Pick<ReadSibling, 'dot'>, proof: string): never {
   keys.engine.failedProofs?.report(`${keyId(name)} ${dot}`, name, proof);
   throw new UnprovenError();
 }

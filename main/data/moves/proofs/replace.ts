@@ -1,9 +1,9 @@
 /** The one function through which moves and their repairs write. It replaces a live version only with a proof. */
 import { contextOfToken, EMPTY_CONTEXT, type ReadSibling, union, withLastChange } from '../../../../p2p/index.ts';
-import { isIn, isLive } from '../../../base/formats/versions.ts';
+import type { Keys } from '../../../base/engine/keys.ts';
+import { type Content, isIn, isLive } from '../../../base/formats/versions.ts';
 import type { KeyName } from '../../../contract/index.ts';
-import { type Content, type Step, stepWriteId } from '../moving/writes.ts';
-import type { MovePorts } from '../ports.ts';
+import { type Step, stepWriteId } from '../moving/steps.ts';
 import { closingMarks } from '../record/marks.ts';
 import { type Proof, proveReplaced } from './proof.ts';
 
@@ -19,7 +19,7 @@ export interface KeyRead {
  * @throws UnprovenError, or ApiError `QUORUM_UNREACHABLE` if a proof cannot be checked yet. Nothing is written then.
  */
 export async function replaceVersions(
-  ports: MovePorts,
+  keys: Keys,
   { name: { bucket, key }, siblings }: KeyRead,
   content: Content | ReadSibling,
   { id, kind, past, context = '', isCopy = kind === 'move' || kind === 'relink' }: Step,
@@ -28,12 +28,12 @@ export async function replaceVersions(
   const seen = context === '' ? past : union(past, contextOfToken(bucket, key, context));
   // Close open deletions here, or `births.ts` would treat this write as the creation of a new record.
   const closing = isLive(content) ? closingMarks(seen) : EMPTY_CONTEXT;
-  const replacesAll = ports.bucketSettings(bucket).resolution === 'lww';
+  const replacesAll = keys.bucketSettings(bucket).resolution === 'lww';
   const write = { name: { bucket, key }, content, context: union(seen, closing) };
   for (const sibling of siblings.filter((one) => isLive(one) && (replacesAll || isIn(seen, one))))
-    await proveReplaced(ports, write, sibling, typeof proofs === 'function' ? proofs(sibling) : proofs);
+    await proveReplaced(keys, write, sibling, typeof proofs === 'function' ? proofs(sibling) : proofs);
   const { value, contentType } = content;
   const own = stepWriteId(content, id, kind);
   const writeId = isCopy && isLive(content) && 'writeId' in content ? withLastChange(own, content) : own;
-  return ports.keys.write({ bucket, key, value, contentType, writeId, context, past: union(past, closing) });
+  return keys.write({ bucket, key, value, contentType, writeId, context, past: union(past, closing) });
 }

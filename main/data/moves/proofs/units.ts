@@ -1,12 +1,12 @@
 /** Splits a value into the *units* that a merge takes whole: lines, also those of a field, fields, and list items. */
 import { isUtf8 } from 'node:buffer';
 import { hashOfValue } from '../../../base/formats/values.ts';
+import type { Content } from '../../../base/formats/versions.ts';
 import { withoutTargets } from '../../../shared/links/rewrites.ts';
 import { canonical, isArray, isObject, type Json, member, parseLossless } from '../../../shared/merge/json-value.ts';
 import { withoutMark } from '../../../shared/merge/merge-law.ts';
 import { isBlankLine, isTicked, normalizeLineContent } from '../../../shared/merge/outline.ts';
 import type { MergeKind } from '../../../shared/merge/versions.ts';
-import type { Content } from '../moving/writes.ts';
 
 /** How often a value has each unit. */
 export type Units = ReadonlyMap<string, number>;

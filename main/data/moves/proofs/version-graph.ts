@@ -14,13 +14,22 @@ import {
 } from '../../../../p2p/index.ts';
 import { type CausalContext, type Dot, type EarlierVersion, withoutMarks } from '../../../../p2p/index.ts';
 import { writeKind, writeTraits } from '../../../../p2p/write-id.ts';
-import { covering, dotOf, dotsOf, hasLatest, isIn } from '../../../base/formats/versions.ts';
+import {
+  type Content,
+  covering,
+  dotOf,
+  dotsOf,
+  hasLatest,
+  hasMark,
+  isIn,
+  lastChangeOf,
+} from '../../../base/formats/versions.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import { isSameKey, keyId } from '../../../shared/same-key.ts';
-import { type Content, isWrittenBy } from '../moving/writes.ts';
+import { isWrittenBy } from '../moving/steps.ts';
 import { arrivalMark, carriedMark, carriedMarksIn, hasBackupImportMark, hasCarried } from '../record/marks.ts';
-import { hasMark, recoveredMark, rewrittenCounterIn } from '../record/marks.ts';
-import { lastChangeOf, type Move } from '../record/move-log.ts';
+import { recoveredMark, rewrittenCounterIn } from '../record/marks.ts';
+import type { Move } from '../record/move-log.ts';
 import { rewrittenSourcesOf } from '../record/rewrites.ts';
 
 /** A set of writes at one key: those that `context` covers. */

@@ -7,25 +7,33 @@ import { covers, difference, EMPTY_CONTEXT, intersection, only } from '../../../
 import type { CausalContext, Dot, EarlierVersion, ReadSibling } from '../../../../p2p/index.ts';
 import { unionOf, withoutMarks, withWrite } from '../../../../p2p/index.ts';
 import { isByMember, writeKind } from '../../../../p2p/write-id.ts';
+import type { Keys } from '../../../base/engine/keys.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import { keyId } from '../../../shared/same-key.ts';
 import { type Act, type Fate, fateOf } from './fate.ts';
 import { HOPS_MAX, type Lineage, readKeyHistory, moveContextParts } from './lineage.ts';
-import { covering, dotOf, dotsOf, isIn, isLive } from '../../../base/formats/versions.ts';
+import {
+  covering,
+  dotOf,
+  dotsOf,
+  hasMark,
+  isIn,
+  isLive,
+  isSame,
+  lastChangeOf,
+} from '../../../base/formats/versions.ts';
 import { arrivalMark, arrivalsIn, carriedMark, hasCarried, hasOpenDeletion, recoveredMark } from './marks.ts';
-import { hasMark, isBirth, hasBackupImportMark, rewrittenCounterIn } from './marks.ts';
-import { ABANDONED_MS, lastChangeOf, type Move, readMoves } from './move-log.ts';
+import { isBirth, hasBackupImportMark, rewrittenCounterIn } from './marks.ts';
+import { ABANDONED_MS, type Move, readMoves } from './move-log.ts';
 import { markedSourcesOf } from './rewrites.ts';
-import type { MovePorts } from '../ports.ts';
 import type { Relink } from '../late/rewritten-base.ts';
-import { isSame } from '../moving/writes.ts';
 import type { Writes } from '../proofs/version-graph.ts';
 
 export type { Writes };
 
 /** The histories and log entries of a record as they were read, from which a proof is checked. */
 export interface Evidence {
-  readonly keys: readonly Pick<Site, 'name' | 'lineage' | 'values'>[];
+  readonly sites: readonly Pick<Site, 'name' | 'lineage' | 'values'>[];
   readonly moves: readonly Move[];
   /** An owner has not replied, or an entry of the log is missing. */
   readonly isPartial: boolean;
@@ -75,22 +83,22 @@ export class Acts {
   /** The arrivals whose moves are missing from the log. Each counts as an own move. */
   readonly #unlogged = new Map<string, Pick<Move, 'to' | 'arrival'>>();
 
-  static readFor(ports: MovePorts, values: readonly VersionAt[]): Promise<Acts | undefined> {
+  static readFor(keys: Keys, values: readonly VersionAt[]): Promise<Acts | undefined> {
     const starts = values.map(({ name, version }) => writesOf(name, version));
-    return Acts.read(ports, starts);
+    return Acts.read(keys, starts);
   }
 
   /** Returns `undefined` while a move of the record is still arriving. */
-  static async read(ports: MovePorts, starts: readonly Writes[]): Promise<Acts | undefined> {
+  static async read(keys: Keys, starts: readonly Writes[]): Promise<Acts | undefined> {
     const acts = new Acts();
     const queue = [...starts];
     for (const { name, context } of queue) {
-      const { lineage, values, own } = await acts.#siteAt(ports, name);
+      const { lineage, values, own } = await acts.#siteAt(keys, name);
       if (!lineage.isComplete) return undefined;
       for (const one of values) if (lineage.isSameNote(covering([one]), context)) own.add(one);
       const moves = lineage.moves.filter((move) => lineage.hasTaken(move, context));
       for (const arrival of lineage.arrivalsOf(context).filter((one) => !isBirth(one) && !acts.#moves.has(one.id))) {
-        const move = (await readMoves(ports, arrival.log)).find(({ id }) => id === arrival.id);
+        const move = (await readMoves(keys, arrival.log)).find(({ id }) => id === arrival.id);
         if (move === undefined) acts.#unlogged.set(arrival.id, { to: name, arrival });
         else moves.push(move);
       }
@@ -100,7 +108,7 @@ export class Acts {
         queue.push(arrivalOf(move), ...moveContextParts(move).map((part) => ({ name: move.from, context: part })));
       }
     }
-    if (await acts.#awaitsRival(ports)) return undefined;
+    if (await acts.#awaitsRival(keys)) return undefined;
     for (const move of acts.#moves.values()) acts.#addMove(move);
     acts.#addRecovered();
     for (const move of acts.#unlogged.values()) acts.#add('move', arrivalOf(move), move);
@@ -110,10 +118,10 @@ export class Acts {
   }
 
   get evidence(): Evidence {
-    const keys = [...this.#sites.values()];
-    const away = keys.flatMap(({ lineage }) => lineage.moves.filter(({ id }) => !this.#moves.has(id)));
-    const isPartial = this.#unlogged.size > 0 || keys.some((site) => site.isPartial);
-    return { keys, moves: [...this.#moves.values(), ...away], isPartial };
+    const sites = [...this.#sites.values()];
+    const away = sites.flatMap(({ lineage }) => lineage.moves.filter(({ id }) => !this.#moves.has(id)));
+    const isPartial = this.#unlogged.size > 0 || sites.some((site) => site.isPartial);
+    return { sites, moves: [...this.#moves.values(), ...away], isPartial };
   }
 
   /** The record's fate, considering only these deletions and the acts that `sides` descend from. */
@@ -314,10 +322,10 @@ export class Acts {
     return dot && !hasOpenDeletion(context) && !this.#copiedBy(move) ? [move, { name: move.from, context }] : undefined;
   }
 
-  async #siteAt(ports: MovePorts, name: KeyName): Promise<Site> {
+  async #siteAt(keys: Keys, name: KeyName): Promise<Site> {
     const known = this.#sites.get(keyId(name));
     if (known !== undefined) return known;
-    const { history, lineage } = await readKeyHistory(ports, name);
+    const { history, lineage } = await readKeyHistory(keys, name);
     const values = [...history.siblings, ...history.versions].filter(isLive);
     const sole = history.siblings.length === 1 && !history.overruled ? history.siblings[0]?.dot : undefined;
     const site: Site = { name, lineage, values, own: new Set(), sole, isPartial: history.silent.length > 0 };
@@ -326,11 +334,11 @@ export class Acts {
   }
 
   /** Whether a join arrived before the moves that it joins. A log with a later entry may have dropped them instead. */
-  async #awaitsRival(ports: MovePorts): Promise<boolean> {
+  async #awaitsRival(keys: Keys): Promise<boolean> {
     for (const { fork, at } of this.#moves.size < HOPS_MAX ? this.#moves.values() : []) {
-      if (fork?.rivals === undefined || ports.clock.wallMs() - at > ABANDONED_MS) continue;
+      if (fork?.rivals === undefined || keys.clock.wallMs() - at > ABANDONED_MS) continue;
       if (this.#moves.has(fork.rivals.from) && this.#moves.has(fork.rivals.to)) continue;
-      const { moves, lost } = (await this.#siteAt(ports, fork.at)).lineage;
+      const { moves, lost } = (await this.#siteAt(keys, fork.at)).lineage;
       if (lost.length === 0 && moves.every((move) => move.at <= at)) return true;
     }
     return false;

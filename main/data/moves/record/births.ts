@@ -9,15 +9,22 @@ import type { CausalContext, HistoryOutcome, KeyCommand, Outcome, ReadSibling } 
 import { writeKind } from '../../../../p2p/write-id.ts';
 import { unlessRefused, unlessUnreachable } from '../../../base/engine/outcomes.ts';
 import { isSetUp, setUp } from '../../../base/engine/internal-buckets.ts';
-import { openKeys } from '../../../base/engine/keys.ts';
+import { type Keys, mergesAutomatically, openKeys } from '../../../base/engine/keys.ts';
 import type { EngineStep, KeyEngine } from '../../../base/engine/steps.ts';
 import { hashOfCanonical, hasSameValue } from '../../../base/formats/values.ts';
 import { ApiError } from '../../../contract/api-error.ts';
 import { alignedDeleted } from './counted.ts';
 import type { Lineage } from './lineage.ts';
-import { contextOf, dotOf, isLive, latestVersions, writesSeenBy } from '../../../base/formats/versions.ts';
-import { arrivalsIn, closingMarks, deletionMark, hasMark, hasOpenDeletion, isBirth, isVacated } from './marks.ts';
-import { isFollowedIn, type MovePorts, movePortsOf } from '../ports.ts';
+import {
+  contextOf,
+  dotOf,
+  hasMark,
+  isDeparture,
+  isLive,
+  latestVersions,
+  writesSeenBy,
+} from '../../../base/formats/versions.ts';
+import { arrivalsIn, closingMarks, deletionMark, hasOpenDeletion, isBirth, isVacated } from './marks.ts';
 import {
   birthMarks,
   knownLineage,
@@ -28,7 +35,6 @@ import {
   resolveRecordOrigin,
 } from './origin.ts';
 import { splitVersions } from '../lookup/trail.ts';
-import { isDeparture } from '../moving/writes.ts';
 
 type Put = Extract<KeyCommand, { readonly kind: 'put' }>;
 
@@ -39,7 +45,7 @@ export const markOrigins: EngineStep = (put, next) => {
   if (put.kind !== 'put') return next.execute(put);
   const { bucket, key, context = '', past = EMPTY_CONTEXT } = put;
   if (bucket === MOVES_BUCKET && !isSetUp(next, bucket)) return beginLog(next, put);
-  if (!isFollowedIn(next, bucket) || isInternalBucket(bucket)) return next.execute(put);
+  if (!mergesAutomatically(next, bucket) || isInternalBucket(bucket)) return next.execute(put);
   const seen = context === '' ? past : union(past, contextOfToken(bucket, key, context));
   const isBlind = withoutMarks(seen).upper.size === 0 && arrivalsIn(seen).length === 0;
   if (isBlind) return isLive(put) ? marked(next, put, seen, blindMarks) : next.execute(put);
@@ -52,7 +58,7 @@ async function marked(next: KeyEngine, put: Put, seen: CausalContext, marksOf: t
   const reads = isUndelete(put) ? 'first-reply' : 'prompt';
   const keys = openKeys(next, { reads, timeoutMs: put.timeoutMs, batched: put.batch });
   // If reads are refused, the write's own outcome tells the caller why.
-  const marks = await marksOf(movePortsOf(keys), put, seen).catch((error: unknown) => {
+  const marks = await marksOf(keys, put, seen).catch((error: unknown) => {
     if (error instanceof ApiError) return EMPTY_CONTEXT;
     throw error;
   });
@@ -65,32 +71,32 @@ async function beginLog(engine: KeyEngine, put: Put): Promise<Outcome> {
   return engine.execute(put);
 }
 
-async function deletionMarks(ports: MovePorts, put: Put, seen: CausalContext): Promise<CausalContext> {
-  return isDeparture(put) ? deletionMark(seen, VACATED) : marksToDelete(await knownLineage(ports, put, seen), seen);
+async function deletionMarks(keys: Keys, put: Put, seen: CausalContext): Promise<CausalContext> {
+  return isDeparture(put) ? deletionMark(seen, VACATED) : marksToDelete(await knownLineage(keys, put, seen), seen);
 }
 
 /** Marks for a put without a context. Beside a value it gets no birth, so merging the two continues the old record. */
-async function blindMarks(ports: MovePorts, put: Put): Promise<CausalContext> {
-  const read = await ports.keys.read({ bucket: put.bucket, key: put.key });
+async function blindMarks(keys: Keys, put: Put): Promise<CausalContext> {
+  const read = await keys.read({ bucket: put.bucket, key: put.key });
   const birth = birthMarks(put, put.writeId ?? randomUUID());
   const context = contextOf(read);
   if (hasMark(context, birth)) return birth;
   if (read.siblings.some(isLive)) return attemptOf(put, read.siblings)?.past ?? EMPTY_CONTEXT;
   if (hasOpenDeletion(context) && !isVacated(context)) {
-    const lineage = await knownLineage(ports, put, context);
+    const lineage = await knownLineage(keys, put, context);
     const restoring = await restoringMarks(
-      ports,
+      keys,
       put,
       { lineage, seen: context },
-      (await readHistoryOrEmpty(ports, put)).versions,
+      (await readHistoryOrEmpty(keys, put)).versions,
     );
     if (restoring !== undefined) return union(context, restoring);
   }
   return hasRoom(context) ? birth : EMPTY_CONTEXT;
 }
 
-async function marksOverDeletion(ports: MovePorts, put: Put, seen: CausalContext): Promise<CausalContext> {
-  const { siblings, versions } = await readHistoryOrEmpty(ports, put);
+async function marksOverDeletion(keys: Keys, put: Put, seen: CausalContext): Promise<CausalContext> {
+  const { siblings, versions } = await readHistoryOrEmpty(keys, put);
   const isSeen = ({ dot }: ReadSibling): boolean => covers(seen, dotOf(dot));
   const attempt = attemptOf(
     put,
@@ -98,7 +104,7 @@ async function marksOverDeletion(ports: MovePorts, put: Put, seen: CausalContext
   );
   // A retry must return the same marks as the first attempt.
   if (attempt !== undefined) return attempt.past;
-  const lineage = await knownLineage(ports, put, seen);
+  const lineage = await knownLineage(keys, put, seen);
   const deletions = siblings.filter((one) => !isLive(one) && !isDeparture(one) && isSeen(one));
   // The writer may have seen a value that conflicted with the deletion, and that has since been replaced.
   const wasBeside = ({ dot }: ReadSibling): boolean =>
@@ -112,7 +118,7 @@ async function marksOverDeletion(ports: MovePorts, put: Put, seen: CausalContext
       seen,
       merged.flatMap(({ past }) => lineage.arrivalsOf(past)),
     );
-  const restoring = await restoringMarks(ports, put, { lineage, seen }, versions.filter(isSeen));
+  const restoring = await restoringMarks(keys, put, { lineage, seen }, versions.filter(isSeen));
   if (restoring !== undefined || !hasRoom(seen)) return restoring ?? closingMarks(seen);
   // Equal creations over one deletion are one record. At a vacated key they are unrelated, as at a new key.
   const seed = isVacated(seen) ? (put.writeId ?? randomUUID()) : hashOfCanonical(put);
@@ -121,7 +127,7 @@ async function marksOverDeletion(ports: MovePorts, put: Put, seen: CausalContext
 
 /** The marks that revive a deleted record. `undefined` unless the put is an undelete or repeats the deleted bytes. */
 async function restoringMarks(
-  ports: MovePorts,
+  keys: Keys,
   put: Put,
   { lineage, seen }: { readonly lineage: Lineage; readonly seen: CausalContext },
   versions: readonly ReadSibling[],
@@ -130,19 +136,19 @@ async function restoringMarks(
   const isSame = (version: ReadSibling): boolean => hasSameValue(version, put);
   if (isUndelete(put)) {
     const other = own.some(isSame) ? undefined : others.find(isSame);
-    const origin = other && (await resolveRecordOrigin(ports, put, other));
+    const origin = other && (await resolveRecordOrigin(keys, put, other));
     return origin === undefined
       ? marksToRevive(lineage, seen, own, isSame)
-      : marksToRestore(ports, put, seen, origin, put.writeId);
+      : marksToRestore(keys, put, seen, origin, put.writeId);
   }
   const last = latestVersions(own);
-  const sums = await alignedDeleted(ports, put, { siblings: [], versions: last });
+  const sums = await alignedDeleted(keys, put, { siblings: [], versions: last });
   return [...last, ...sums].some(isSame) ? marksToRevive(lineage, seen, own, isSame) : undefined;
 }
 
 /** Returns an empty history if the key is unreachable. A write over a deletion then creates a new record. */
 async function readHistoryOrEmpty(
-  { keys }: MovePorts,
+  keys: Keys,
   { bucket, key }: Put,
 ): Promise<Pick<HistoryOutcome, 'siblings' | 'versions'>> {
   return (await unlessUnreachable(keys.history({ bucket, key }))) ?? { siblings: [], versions: [] };

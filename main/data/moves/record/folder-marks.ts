@@ -1,18 +1,18 @@
 /** A *folder mark* shows that a writer knew of a folder move. Records that meet at one key inherit each other's. */
 import { type CausalContext, covers, type ReadSibling, unionOf } from '../../../../p2p/index.ts';
-import { covering, dotOf, isLive } from '../../../base/formats/versions.ts';
+import type { Keys } from '../../../base/engine/keys.ts';
+import { covering, dotOf, hasMark, isLive } from '../../../base/formats/versions.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import { loadLineage } from './lineage.ts';
-import { arrivalsIn, folderMarksIn, hasMark } from './marks.ts';
+import { arrivalsIn, folderMarksIn } from './marks.ts';
 import { sharesStay } from './origin.ts';
-import type { MovePorts } from '../ports.ts';
 
 /**
  * Returns the folder marks of the live siblings' record. Omits those that the record inherited only by replacing
  * another record's version, if the key's history still shows that.
  */
 export async function ownFolderMarks(
-  ports: MovePorts,
+  keys: Keys,
   name: KeyName,
   siblings: readonly ReadSibling[],
 ): Promise<CausalContext> {
@@ -21,8 +21,8 @@ export async function ownFolderMarks(
   const all = folderMarksIn(context);
   const live = siblings.filter(isLive);
   if (all.upper.size === 0 || live.length === 0 || arrivalsIn(context).length < 2) return all;
-  const history = await ports.keys.history(name);
-  const lineage = await loadLineage(ports, name, history, history.versions);
+  const history = await keys.history(name);
+  const lineage = await loadLineage(keys, name, history, history.versions);
   if (!lineage.isComplete) return all;
   const versions = [...siblings, ...history.versions];
   const own = versions.filter(

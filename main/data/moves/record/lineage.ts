@@ -2,23 +2,12 @@
 import { covers, difference, type HistoryOutcome, intersection, unionOf, withoutMarks } from '../../../../p2p/index.ts';
 import type { CausalContext, Dot, EarlierVersion, KeyState, ReadOutcome, ReadSibling } from '../../../../p2p/index.ts';
 import { isByMember } from '../../../../p2p/write-id.ts';
+import type { Keys } from '../../../base/engine/keys.ts';
 import type { KeyName } from '../../../contract/index.ts';
-import { contextOf, dotOf } from '../../../base/formats/versions.ts';
-import {
-  arrivalMark,
-  arrivalsIn,
-  byRank,
-  departureMark,
-  departuresIn,
-  hasMark,
-  isBirth,
-  isEnded,
-  logOf,
-} from './marks.ts';
+import { contextOf, dotOf, hasMark, isDeletion } from '../../../base/formats/versions.ts';
+import { arrivalMark, arrivalsIn, byRank, departureMark, departuresIn, isBirth, isEnded, logOf } from './marks.ts';
 import type { Arrival } from './marks.ts';
 import { EMPTY_LOG, type Move, type MoveLog, readLog } from './move-log.ts';
-import type { MovePorts } from '../ports.ts';
-import { isDeletion } from '../moving/writes.ts';
 
 /** The longest chain of moves that is followed. */
 export const HOPS_MAX = 256;
@@ -149,13 +138,13 @@ export function moveContextParts({ parts, context }: Move): readonly CausalConte
 
 /** Reads the move log only if a record has left the key. */
 export async function loadLineage(
-  ports: MovePorts,
+  keys: Keys,
   name: KeyName,
   state: KeyState,
   earlier: readonly ReadSibling[] = [],
 ): Promise<Lineage> {
   const context = contextOf(state);
-  const log = departuresIn(context).length === 0 ? EMPTY_LOG : await readLog(ports, logOf(name));
+  const log = departuresIn(context).length === 0 ? EMPTY_LOG : await readLog(keys, logOf(name));
   return new Lineage(context, log, [...state.siblings, ...earlier]);
 }
 
@@ -165,9 +154,9 @@ export interface KeyHistory {
   readonly lineage: Lineage;
 }
 
-export async function readKeyHistory(ports: MovePorts, name: KeyName): Promise<KeyHistory> {
-  const history = await ports.keys.history(name);
-  return { name, history, lineage: await loadLineage(ports, name, history, history.versions) };
+export async function readKeyHistory(keys: Keys, name: KeyName): Promise<KeyHistory> {
+  const history = await keys.history(name);
+  return { name, history, lineage: await loadLineage(keys, name, history, history.versions) };
 }
 
 /** The key that now holds a moved record. */
@@ -192,13 +181,13 @@ export interface Home {
 export type Cycle = readonly (Pick<Home, 'arrival' | 'read' | 'lineage'> & { readonly move: Move })[];
 
 /** Follows a move and all later moves of its record. Returns `undefined` if one of their writes has not arrived yet. */
-export async function homeAfter(ports: MovePorts, first: Move): Promise<Home | undefined> {
-  const end = await followOnward(ports, first);
+export async function homeAfter(keys: Keys, first: Move): Promise<Home | undefined> {
+  const end = await followOnward(keys, first);
   return end && 'name' in end ? end : undefined;
 }
 
 /** Like `homeAfter`, but also finds a record that has no home, because its copies were joined in both directions. */
-export async function followOnward(ports: MovePorts, first: Move): Promise<Home | Cycle | undefined> {
+export async function followOnward(keys: Keys, first: Move): Promise<Home | Cycle | undefined> {
   const stays: Cycle[number][] = [];
   const contexts: CausalContext[] = [];
   let move = first;
@@ -208,9 +197,9 @@ export async function followOnward(ports: MovePorts, first: Move): Promise<Home 
     const { to: name, arrival } = move;
     const start = stays.findIndex((stay) => stay.arrival.id === arrival.id);
     if (start >= 0) return stays.slice(start);
-    const read = await ports.keys.read(name);
+    const read = await keys.read(name);
     const context = contextOf(read);
-    const lineage = await loadLineage(ports, name, read);
+    const lineage = await loadLineage(keys, name, read);
     if (!hasMark(context, arrivalMark(arrival)) || !lineage.isComplete) return undefined;
     contexts.push(context);
     isDirect &&= move.versions.length === 1;

@@ -28,7 +28,7 @@ import {
   VACATED,
 } from '../../../../p2p/index.ts';
 import type { CausalContext, Dot, ReadSibling } from '../../../../p2p/index.ts';
-import { HASH_CHARS, hashOfParts, hashOfKey } from '../../../base/formats/versions.ts';
+import { HASH_CHARS, hashOfKey, hashOfParts, hasMark } from '../../../base/formats/versions.ts';
 
 /** Identifies a move. `log` is the key of its move log, a hash of the old key. */
 export interface MoveRef {
@@ -52,12 +52,9 @@ const QUESTION = MARKS.question.prefix;
 const ANSWER = MARKS.answer.prefix;
 const ORIGIN = MARKS.origin.prefix;
 /** The prefix of the marks that the import of a backup leaves. */
-export const IMPORTED = MARKS.imported.prefix;
+const IMPORTED = MARKS.imported.prefix;
 /** The prefix of the marks that name moves of prefixes. */
 export const FOLDER_MOVE_MARK_PREFIX = MARKS.folderMove.prefix;
-/** The prefix of the marks of expiry. */
-export const EXPIRED = MARKS.expired.prefix;
-
 export const logOf = hashOfKey;
 
 export function arrivalMark({ log, id, depth }: Arrival): CausalContext {
@@ -192,10 +189,6 @@ export function originsIn(context: CausalContext, stay: string): readonly string
   return names.filter((name) => name.slice(HASH_CHARS) === stay).map((name) => name.slice(0, HASH_CHARS));
 }
 
-export function hasMark(context: CausalContext, { upper }: CausalContext): boolean {
-  return [...upper.keys()].every((actor) => context.upper.has(actor));
-}
-
 export function arrivalsIn(context: CausalContext): readonly Arrival[] {
   return marksIn(context, ARRIVAL).map(([name, depth]) => ({ ...refOf(name), depth }));
 }
@@ -211,10 +204,6 @@ export function hasBackupImportMark(context: CausalContext): boolean {
 
 export function folderMarksIn(context: CausalContext): CausalContext {
   return withPrefix(context, FOLDER_MOVE_MARK_PREFIX);
-}
-
-export function expiryMarksIn(context: CausalContext): CausalContext {
-  return withPrefix(context, EXPIRED);
 }
 
 /** Whether the context has a title question (`@?`), even an answered one. Cheap enough for every read. */

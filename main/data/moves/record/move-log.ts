@@ -4,15 +4,15 @@
  * An entry has no effect until the old key's context carries its departure mark.
  */
 import * as v from 'valibot';
-import { asLastChanged, type CausalContext, MOVES_BUCKET, parseDot, type ReadSibling } from '../../../../p2p/index.ts';
+import { type CausalContext, MOVES_BUCKET, parseDot, type ReadSibling } from '../../../../p2p/index.ts';
 import { createWriteId, isMoveLogOverwrite } from '../../../../p2p/write-id.ts';
+import type { Keys } from '../../../base/engine/keys.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import { expectWithRetry } from '../../../base/engine/backoff.ts';
 import { unlessUnreachable } from '../../../base/engine/outcomes.ts';
 import { isSetUp } from '../../../base/engine/internal-buckets.ts';
 import { hashOfParts, storedContext, contextJsonReplacer } from '../../../base/formats/versions.ts';
 import { type Arrival, logOf } from './marks.ts';
-import type { MovePorts } from '../ports.ts';
 
 export interface Move {
   readonly id: string;
@@ -127,28 +127,22 @@ const stored = v.pipe(
 
 let lastLarge: { readonly bytes: Buffer; readonly result: v.SafeParseResult<typeof stored> } | undefined;
 
-/** A hash of the author and time of a version's last change. Copies and rewritten links keep it. */
-export function lastChangeOf(version: ReadSibling): string {
-  const { writtenBy, writtenAt } = asLastChanged(version);
-  return hashOfParts(writtenBy, `${Math.floor(writtenAt)}`);
-}
-
-export async function readLog({ keys, bucketSettings }: MovePorts, log: string): Promise<MoveLog> {
+export async function readLog(keys: Keys, log: string): Promise<MoveLog> {
   const reading = keys.read({ bucket: MOVES_BUCKET, key: log });
   // Before the team's first move, the bucket has the default owners, which may all be offline.
-  const read = await (isSetUp({ bucketSettings }, MOVES_BUCKET) ? reading : unlessUnreachable(reading));
+  const read = await (isSetUp(keys, MOVES_BUCKET) ? reading : unlessUnreachable(reading));
   return read === undefined ? EMPTY_LOG : logIn(read);
 }
 
 /** Returns `undefined` unless every device replies. */
-export async function readLogEverywhere({ keys }: MovePorts, log: string): Promise<MoveLog | undefined> {
+export async function readLogEverywhere(keys: Keys, log: string): Promise<MoveLog | undefined> {
   const command = { kind: 'get', bucket: MOVES_BUCKET, key: log, r: 'all', sloppy: false } as const;
   const read = await unlessUnreachable(expectWithRetry(keys.engine, command, 'read'));
   return read && logIn(read);
 }
 
-export async function readMoves(ports: MovePorts, log: string): Promise<readonly Move[]> {
-  return (await readLog(ports, log)).moves;
+export async function readMoves(keys: Keys, log: string): Promise<readonly Move[]> {
+  return (await readLog(keys, log)).moves;
 }
 
 export function logIn({ siblings }: { readonly siblings: readonly Pick<ReadSibling, 'value' | 'writeId'>[] }): MoveLog {
@@ -184,13 +178,13 @@ function keptOf(moves: readonly Move[]): readonly Move[] {
     .toReversed();
 }
 
-export function addMove(ports: MovePorts, move: Move): Promise<void> {
-  return writeLog(ports, logOf(move.from), { moves: [move], lost: [] }, '');
+export function addMove(keys: Keys, move: Move): Promise<void> {
+  return writeLog(keys, logOf(move.from), { moves: [move], lost: [] }, '');
 }
 
 /** Replaces the siblings that `token` covers by one record. */
 export async function writeLog(
-  { keys }: MovePorts,
+  keys: Keys,
   log: string,
   { moves, lost }: Pick<MoveLog, 'moves' | 'lost'>,
   token: string,

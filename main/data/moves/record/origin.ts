@@ -3,11 +3,12 @@
  * to `B` and back makes three. The *origin* is a hash of the first key and stay. A mark repeats it in each later stay.
  */
 import { EMPTY_CONTEXT, union, unionOf, type CausalContext, type ReadSibling } from '../../../../p2p/index.ts';
+import { type Keys, mergesAutomatically } from '../../../base/engine/keys.ts';
 import { hashOfValue, hashOfCanonical } from '../../../base/formats/values.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import { Lineage } from './lineage.ts';
 import { movementMarksOf, movementsIn } from '../../../base/formats/movements.ts';
-import { hashOfParts, isLive, writesSeenBy } from '../../../base/formats/versions.ts';
+import { hashOfParts, hasMark, isDeparture, isLive, writesSeenBy } from '../../../base/formats/versions.ts';
 import {
   arrivalMark,
   arrivalsIn,
@@ -18,7 +19,6 @@ import {
   departureMark,
   departuresIn,
   endedMark,
-  hasMark,
   hasOpenDeletion,
   isBirth,
   isFurtherOrigin,
@@ -30,8 +30,7 @@ import {
 } from './marks.ts';
 import type { Arrival, MoveRef } from './marks.ts';
 import { ABANDONED_MS, EMPTY_LOG, readLog, readLogEverywhere } from './move-log.ts';
-import { isFollowedIn, type MovePorts, stillArriving } from '../ports.ts';
-import { isDeparture } from '../moving/writes.ts';
+import { stillArriving } from '../moving-keys.ts';
 
 const STAY_CHARS = 8;
 
@@ -73,22 +72,22 @@ export function originsOf(name: KeyName, context: CausalContext, stays: readonly
 
 /** Returns `undefined` while the log entry of a move that the version has seen is still arriving. */
 export async function resolveRecordOrigin(
-  ports: MovePorts,
+  keys: Keys,
   name: KeyName,
   { past }: Pick<ReadSibling, 'past'>,
 ): Promise<string | undefined> {
-  const lineage = await knownLineage(ports, name, past);
+  const lineage = await knownLineage(keys, name, past);
   return lineage.isComplete ? originsOf(name, past, staysOf(lineage, past))[0] : undefined;
 }
 
 /** The moves away from a key that a context has seen, as far as their log entries have arrived. */
-export async function knownLineage(ports: MovePorts, name: KeyName, context: CausalContext): Promise<Lineage> {
-  return new Lineage(context, departuresIn(context).length === 0 ? EMPTY_LOG : await readLog(ports, logOf(name)));
+export async function knownLineage(keys: Keys, name: KeyName, context: CausalContext): Promise<Lineage> {
+  return new Lineage(context, departuresIn(context).length === 0 ? EMPTY_LOG : await readLog(keys, logOf(name)));
 }
 
 /** Like `knownLineage`. @throws ApiError `QUORUM_UNREACHABLE` if an entry has not arrived. */
-export async function lineageSeenBy(ports: MovePorts, name: KeyName, context: CausalContext): Promise<Lineage> {
-  const lineage = await knownLineage(ports, name, context);
+export async function lineageSeenBy(keys: Keys, name: KeyName, context: CausalContext): Promise<Lineage> {
+  const lineage = await knownLineage(keys, name, context);
   if (!lineage.isComplete) throw stillArriving();
   return lineage;
 }
@@ -97,9 +96,9 @@ export async function lineageSeenBy(ports: MovePorts, name: KeyName, context: Ca
  * Whether another device has the log entries that this one lacks for a version, or an offline device may have them.
  * They may never arrive: a bucket's backup from release 0.3 has no log, and a lost device may have had the only copy.
  */
-export async function isLogArriving(ports: MovePorts, name: KeyName, version: ReadSibling): Promise<boolean> {
-  const log = await readLogEverywhere(ports, logOf(name));
-  if (log === undefined) return ports.clock.wallMs() - version.writtenAt <= ABANDONED_MS;
+export async function isLogArriving(keys: Keys, name: KeyName, version: ReadSibling): Promise<boolean> {
+  const log = await readLogEverywhere(keys, logOf(name));
+  if (log === undefined) return keys.clock.wallMs() - version.writtenAt <= ABANDONED_MS;
   return new Lineage(version.past, log).isComplete;
 }
 
@@ -132,20 +131,20 @@ export function marksToKeep(lineage: Lineage, over: CausalContext, kept: readonl
  * @param seed Must be the same for each retry of the write.
  */
 export async function marksToRestore(
-  ports: MovePorts,
+  keys: Keys,
   name: KeyName,
   over: CausalContext,
   origin: string,
   seed: string,
 ): Promise<CausalContext> {
-  if (!isFollowedIn(ports, name.bucket)) return EMPTY_CONTEXT;
-  const lineage = await lineageSeenBy(ports, name, over);
+  if (!mergesAutomatically(keys, name.bucket)) return EMPTY_CONTEXT;
+  const lineage = await lineageSeenBy(keys, name, over);
   const isOwn = (stay: string): boolean => originsOf(name, over, [stay]).includes(origin);
   // Without a birth here, `births.ts` would treat a write with an empty context as a new record.
   if (over.upper.size === 0) return birthMarks(name, seed, origin);
   if (staysOf(lineage, over).every(isOwn)) return closingMarks(over);
   if (staysOf(lineage, over).some(isOwn)) {
-    const { siblings, versions } = await ports.keys.history(name);
+    const { siblings, versions } = await keys.history(name);
     const values = [...siblings, ...versions].filter(isLive);
     return marksToRevive(lineage, over, values, ({ past }) => staysOf(lineage, past).some(isOwn));
   }
@@ -202,8 +201,8 @@ export function marksToDelete(lineage: Lineage, past: CausalContext): CausalCont
 }
 
 /** The marks of a deletion that moves its record to another team. */
-export async function marksToDepart(ports: MovePorts, name: KeyName, past: CausalContext): Promise<CausalContext> {
-  return unionOf(staysOf(await lineageSeenBy(ports, name, past), past).map((stay) => otherTeamMark(past, stay)));
+export async function marksToDepart(keys: Keys, name: KeyName, past: CausalContext): Promise<CausalContext> {
+  return unionOf(staysOf(await lineageSeenBy(keys, name, past), past).map((stay) => otherTeamMark(past, stay)));
 }
 
 /** Whether `later` is or has seen a deletion of the record of `past` that `seen` lacks, and is not its undelete. */

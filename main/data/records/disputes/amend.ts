@@ -6,7 +6,9 @@ import { randomUUID } from 'node:crypto';
 import { contextOfToken, covers, intersection, type ReadOutcome, type ReadSibling } from '../../../../p2p/index.ts';
 import { type CausalContext, EMPTY_CONTEXT, union, unionOf, withLastChange } from '../../../../p2p/index.ts';
 import { createWriteId, isAmendmentOf } from '../../../../p2p/write-id.ts';
+import type { Keys } from '../../../base/engine/keys.ts';
 import { unlessRefused } from '../../../base/engine/outcomes.ts';
+import { amendmentMarks, hasFieldMarks } from '../../../base/formats/amendments.ts';
 import { hasMovementsOf } from '../../../base/formats/movements.ts';
 import { contextOf, covering, dotOf, HASH_CHARS, hashOfParts } from '../../../base/formats/versions.ts';
 import { ApiError } from '../../../contract/api-error.ts';
@@ -16,22 +18,14 @@ import { isSameJson } from '../../../shared/merge/disputed-fields.ts';
 import { type Period, reversedByMerge } from '../../../shared/merge/periods.ts';
 import { t } from '../../../shared/messages/errors.ts';
 import { readPeriods } from '../../columns/schemas.ts';
-import type { MovePorts } from '../../moves/ports.ts';
+import { beyond } from '../../disputes/sides.ts';
 import { isConditional, meetsCondition, parseRecord, type PatchDecision, patchWriteId } from '../patch.ts';
 import { type RecordPatch, reversedUnseen, withChanges } from '../patch.ts';
 import { type KeyWrite, replacedAttempt } from '../updates/decision.ts';
 import type { Stored } from '../updates/update-key.ts';
-import {
-  amendmentMarks,
-  beyond,
-  type Dispute,
-  hasFieldMarks,
-  oldestFirst,
-  storeSides,
-  textOf,
-} from '../../moves/disputes/dispute.ts';
+import { type Dispute, oldestFirst, storeSides, textOf } from '../../disputes/dispute.ts';
 import { disputedFieldsIn } from './disputed.ts';
-import { hasPatchMark, patchMark } from '../../moves/disputes/patch-marks.ts';
+import { hasPatchMark, patchMark } from '../../disputes/patch-marks.ts';
 
 export interface Amendment {
   readonly patch: RecordPatch;
@@ -59,7 +53,7 @@ function retryIdOf({ fields, writeId }: RecordPatch): string | undefined {
 }
 
 /** Whether an attempt of the patch has amended the record. */
-export async function hasAmendment(ports: MovePorts, patch: RecordPatch, read: ReadOutcome): Promise<boolean> {
+export async function hasAmendment(keys: Keys, patch: RecordPatch, read: ReadOutcome): Promise<boolean> {
   const retryId = retryIdOf(patch);
   if (retryId === undefined) return false;
   if (hasPatchMark(contextOf(read), retryId)) return true;
@@ -68,7 +62,7 @@ export async function hasAmendment(ports: MovePorts, patch: RecordPatch, read: R
   const isAttempt = (version: ReadSibling): boolean =>
     version.writeId === retryId || isAmendmentOf(version, patchIdOf(retryId));
   if (read.siblings.some(isAttempt)) return true;
-  const history = await unlessRefused(ports.keys.history({ bucket: patch.bucket, key: patch.key, isHere: true }));
+  const history = await unlessRefused(keys.history({ bucket: patch.bucket, key: patch.key, isHere: true }));
   return history?.versions.some(isAttempt) === true;
 }
 
@@ -78,7 +72,7 @@ export async function hasAmendment(ports: MovePorts, patch: RecordPatch, read: R
  * @throws ApiError `HAS_SIBLINGS` if a field is disputed.
  */
 export async function prepareAmendment(
-  ports: MovePorts,
+  keys: Keys,
   given: Pick<Amendment, 'patch' | 'counts' | 'shown' | 'self'>,
   stored: Stored,
 ): Promise<PatchDecision | ReadOutcome> {
@@ -92,13 +86,13 @@ export async function prepareAmendment(
 
   // A number that is set replaces all movements so far, so each sibling must have them.
   const setsCount = patch.fields.some(({ field }) => hasMovementsOf(covering(stored.read.siblings), field));
-  const { read, dispute } = await storeSides(ports, name, stored.read, setsCount);
-  const state = dispute && (await disputedFieldsIn(ports, name, dispute));
+  const { read, dispute } = await storeSides(keys, name, stored.read, setsCount);
+  const state = dispute && (await disputedFieldsIn(keys, name, dispute));
   const ids = { patchId: patchIdOf(retryId ?? randomUUID()), rivalId: randomUUID() };
-  const amendment = { ...given, ...ids, nowMs: ports.clock.wallMs() };
+  const amendment = { ...given, ...ids, nowMs: keys.clock.wallMs() };
   if (isRetry) return decideRepeat(amendment, read, state);
   if (dispute !== undefined && state !== undefined)
-    return decideAmendment(amendment, dispute, state, await readPeriods(ports.keys.engine, name.bucket)) ?? read;
+    return decideAmendment(amendment, dispute, state, await readPeriods(keys.engine, name.bucket)) ?? read;
   // A write with such a context would decide the conflict.
   if (read.siblings.filter(({ dot }) => covers(seenBy(patch), dotOf(dot))).length > 1)
     throw new ApiError('HAS_SIBLINGS', t.phrase('mergeFirst'));

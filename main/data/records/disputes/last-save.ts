@@ -4,11 +4,10 @@ import type { Engine } from '../../../base/engine/engine.ts';
 import { openKeys } from '../../../base/engine/keys.ts';
 import { execute, unlessRefused } from '../../../base/engine/outcomes.ts';
 import { withTimeLimit } from '../../../base/engine/time-limit.ts';
-import { dotOf } from '../../../base/formats/versions.ts';
+import { dotOf, isCopiedFrom } from '../../../base/formats/versions.ts';
 import type { KeyName, SavedBy } from '../../../contract/index.ts';
 import { isSameKey } from '../../../shared/same-key.ts';
-import { isCopiedFrom, loadHistoryTrail } from '../../moves/identity.ts';
-import { movePortsOf } from '../../moves/ports.ts';
+import { loadHistoryTrail } from '../../moves/index.ts';
 
 /** Somebody is waiting for the note to open. */
 const HISTORY_TIMEOUT_MS = 1_000;
@@ -43,7 +42,7 @@ export async function findLastSave(
 async function readVersions(engine: Engine, name: KeyName): Promise<readonly Version[]> {
   const limited = withTimeLimit(engine, { timeoutMs: HISTORY_TIMEOUT_MS });
   const history = await execute(limited, { kind: 'history', ...name, r: 'one', withOlder: true }, 'history');
-  const { versions } = await loadHistoryTrail(movePortsOf(openKeys(limited)), name, history);
+  const { versions } = await loadHistoryTrail(openKeys(limited), name, history);
   return versions.filter(({ otherRecord }) => otherRecord !== true);
 }
 

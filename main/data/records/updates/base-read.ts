@@ -4,7 +4,7 @@ import type { KeyName, ReadOptions, WriteOptions, WriteResult } from '../../../c
 import type { Engine } from '../../../base/engine/engine.ts';
 import { execute, expect } from '../../../base/engine/outcomes.ts';
 import { readForWrite, readOptionsOf } from '../../../shared/reads.ts';
-import { readSettled } from '../../moves/reads.ts';
+import { readSettled } from '../../reads/get.ts';
 
 type Request = KeyName & WriteOptions & Pick<ReadOptions, 'r'>;
 

@@ -19,7 +19,7 @@ import { unlessUnreachable } from '../../../base/engine/outcomes.ts';
 import { tagOfDot } from '../../../base/formats/entity-tags.ts';
 import { hasCode, readOptionsOf } from '../../../shared/reads.ts';
 import { type WriteHost, writeKey } from '../../files/calls.ts';
-import { showRead } from '../../moves/reads.ts';
+import { showRead } from '../../reads/get.ts';
 import { hasWrite, reusesId } from './attempts.ts';
 import { type Comparison, readAllCopies, readToChange, readToCompare } from './base-read.ts';
 import { isConditional, reasonAgainst } from './conditions.ts';

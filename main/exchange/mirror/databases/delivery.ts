@@ -128,7 +128,7 @@ async function findPaired(
       if (contentType === pairedType(database.hash, hash)) return version;
       continue;
     }
-    const { siblings } = await team.moves.keys.read({ bucket, key: database.key });
+    const { siblings } = await team.moves.read({ bucket, key: database.key });
     const shown = siblings.filter(isVersion).filter(({ value }) => hashOfBytes(value) === database.base);
     if (shown.some((one) => asLastChanged(one).writtenBy === asLastChanged(version).writtenBy)) return version;
   }

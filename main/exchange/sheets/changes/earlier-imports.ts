@@ -2,10 +2,9 @@
 import type { HistoryOutcome, ReadSibling } from '../../../../p2p/index.ts';
 import { isByMember, writeKind } from '../../../../p2p/write-id.ts';
 import type { KeyName } from '../../../contract/index.ts';
-import type { Keys } from '../../../base/engine/keys.ts';
+import { type Keys, mergesAutomatically } from '../../../base/engine/keys.ts';
 import { encodeValue } from '../../../base/formats/values.ts';
-import { isCreation } from '../../../data/moves/identity.ts';
-import { isFollowedIn, type MovePorts } from '../../../data/moves/ports.ts';
+import { isCreation } from '../../../data/moves/index.ts';
 import { type Cell, isEmpty } from '../../../shared/fields/cell.ts';
 import type { Hashes } from '../../import-bases/bases.ts';
 import { hashesOfTexts, storedTexts } from '../imported-row.ts';
@@ -19,14 +18,14 @@ import type { Column } from '../table.ts';
  * there. Elsewhere, an imported version may repeat an edit that the history has lost, so only a creation counts.
  */
 export async function inferBase(
-  ports: MovePorts,
+  ports: Keys,
   name: KeyName,
   version: ReadSibling,
   columns: readonly Column[],
 ): Promise<Hashes | undefined> {
   const isFirst = isCreation(name, version);
-  if (!isFirst && isFollowedIn(ports, name.bucket)) return undefined;
-  const all = isFirst ? [version] : withoutUndone(await ports.keys.history(name));
+  if (!isFirst && mergesAutomatically(ports, name.bucket)) return undefined;
+  const all = isFirst ? [version] : withoutUndone(await ports.history(name));
   const latest = all.findIndex(isImported);
   if (latest < 0) return undefined;
   const versions = all.slice(latest).map((one) => ({ one, stored: storedTexts(textOf(one)) }));
@@ -51,7 +50,7 @@ export function isFirstVersion(name: KeyName, version: ReadSibling): boolean {
  * @param known The fields that the table had before the import.
  */
 export async function findUnfilled(
-  { keys }: MovePorts,
+  keys: Keys,
   name: KeyName,
   version: ReadSibling,
   { columns, known }: { readonly columns: readonly Column[]; readonly known: ReadonlySet<string> },

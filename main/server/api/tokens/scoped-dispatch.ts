@@ -4,7 +4,7 @@ import { type Grant, outOfScope } from '../../../base/engine/grant.ts';
 import { checkParams, writeParams } from '../../../base/formats/schemas.ts';
 import type { BatchDelete, CallName, Result } from '../../../contract/index.ts';
 import { forwardingTargets } from '../../../data/folder-moves/targets.ts';
-import { readWithin } from '../../../data/moves/hidden.ts';
+import { readWithin } from '../../../data/reads/within-grant.ts';
 import { mapLimit } from '../../../shared/each-limit.ts';
 import { CALLS, neededAccess } from '../calls.ts';
 import type { Dispatch } from '../dispatch.ts';

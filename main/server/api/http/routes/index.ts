@@ -5,7 +5,7 @@ import { accessFor } from '../../../../base/engine/internal-buckets.ts';
 import { within } from '../../../../base/runtime/clock.ts';
 import { setNewest } from '../../../../../p2p/maps.ts';
 import { ApiError } from '../../../../contract/api-error.ts';
-import { withoutHiddenKeys } from '../../../../data/moves/hidden.ts';
+import { withoutHiddenKeys } from '../../../../data/reads/within-grant.ts';
 import { ALWAYS_OPEN } from '../../../encryption/gate.ts';
 import type { Dispatch } from '../../dispatch.ts';
 import type { WindowTeams } from '../../team-dispatch.ts';

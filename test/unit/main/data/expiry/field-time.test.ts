@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { expiredMarks } from '../../../../../main/base/formats/expiries.ts';
 import { EMPTY_CONTEXT, union } from '../../../../../p2p/index.ts';
 import { parseFieldTime } from '../../../../../main/data/expiry/field-time.ts';
-import { expiredMarks } from '../../../../../main/data/moves/deleted/expired.ts';
 
 test('a time without a zone has passed once it has passed in every zone', () => {
   for (const [value, utc] of [

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { hasPatchMark, patchMark } from '../../../../../main/data/moves/disputes/patch-marks.ts';
+import { hasPatchMark, patchMark } from '../../../../../main/data/disputes/patch-marks.ts';
 import { type CausalContext, EMPTY_CONTEXT, union } from '../../../../../p2p/index.ts';
 
 /** Applies 40 patches, and checks after each one that the last nine are recognized. */

@@ -5,7 +5,6 @@ import { AutoMerge } from '../../../../../main/data/records/auto-merge.ts';
 import type { Command, Outcome, ReadSibling } from '../../../../../p2p/index.ts';
 import { DEFAULT_SETTINGS } from '../../../../../p2p/index.ts';
 import { EMPTY_CONTEXT } from '../../../../../p2p/causality/causal-context.ts';
-import { movePortsOf } from '../../../../../main/data/moves/ports.ts';
 import type { KeyName } from '../../../../../main/contract/index.ts';
 import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 import { KeyOrder } from '../../../../../main/base/engine/key-order.ts';
@@ -77,7 +76,7 @@ function start(
   const clock = new VirtualClock();
   const scope = testScope(clock);
   const key = new Key();
-  const merging = new AutoMerge(scope, { engine: key.engine, moves: movePortsOf(openKeys(key.engine)), self });
+  const merging = new AutoMerge(scope, { engine: key.engine, moves: openKeys(key.engine), self });
   context.after(() => assert.deepEqual(scope.warnings, []));
   return { key, merging, after: (ms) => clock.advance(ms) };
 }

@@ -6,7 +6,6 @@ import { overwriteFromBackup } from '../../../../../main/exchange/backup/overwri
 import { Lineage } from '../../../../../main/data/moves/record/lineage.ts';
 import { departureMark, logOf } from '../../../../../main/data/moves/record/marks.ts';
 import { readLog, writeLog } from '../../../../../main/data/moves/record/move-log.ts';
-import { movePortsOf } from '../../../../../main/data/moves/ports.ts';
 import { MOVES_BUCKET } from '../../../../../p2p/index.ts';
 import { soon } from '../../../../cluster/harness/member-harness.ts';
 import { backupOf, movingTeam, nameOf } from '../../data/moves/moving-team.ts';
@@ -74,7 +73,7 @@ test('a key whose log was overwritten by an earlier release can be counted and m
 
   // The next move has recorded the loss, so members wait for other missing entries again.
   await soon(async () => assert.equal((await unjoinedLogs()).length, 0));
-  const healed = await readLog(movePortsOf(openKeys(engine)), log);
+  const healed = await readLog(openKeys(engine), log);
   assert.equal(healed.lost.length, 1);
   assert.equal(new Lineage(departureMark({ id: healed.lost[0] ?? '' }), healed).isComplete, true);
   assert.equal(new Lineage(departureMark({ id: 'still-arriving' }), healed).isComplete, false);
@@ -85,7 +84,7 @@ test('a key whose log was overwritten by an earlier release can be counted and m
 test('joining a log keeps a lost move whose departure this device has not seen', async () => {
   await team.put('nails/Box', '{"n":10}');
   await team.move('nails/', 'nails-2/');
-  const [ports, log] = [movePortsOf(openKeys(engine)), logOf(nameOf('nails/Box'))];
+  const [ports, log] = [openKeys(engine), logOf(nameOf('nails/Box'))];
   await writeLog(ports, log, { moves: [], lost: ['unseen'] }, '');
   await soon(async () => assert.equal((await unjoinedLogs()).length, 0));
   assert.deepEqual((await readLog(ports, log)).lost, ['unseen']);

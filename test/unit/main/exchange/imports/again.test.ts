@@ -15,7 +15,7 @@ async function withExportedConflict(t: TestContext) {
   const made = await setUp(t);
   const { office, team } = made;
   for (const text of ['old', 'new']) {
-    await office.ben.moves.keys.write({ ...at('a.md'), value: Buffer.from(text), contentType: 'text/markdown' });
+    await office.ben.moves.write({ ...at('a.md'), value: Buffer.from(text), contentType: 'text/markdown' });
     office.engines.wallMs += 1_000;
   }
   return { ...made, folder: await exportOf(t, { engine: team.engine, files: office.ada.files }) };
@@ -53,7 +53,7 @@ test('the same import again keeps what was edited since', async (t) => {
 test('imported siblings keep their order', async (t) => {
   const { office, start, folder } = await withExportedConflict(t);
   await start(folder, { bucket: 'other' }).ended();
-  const { siblings } = await office.ada.moves.keys.read({ bucket: 'other', key: 'a.md' });
+  const { siblings } = await office.ada.moves.read({ bucket: 'other', key: 'a.md' });
   const inOrder = siblings.toSorted((a, b) => a.writtenAt - b.writtenAt);
   assert.deepEqual(
     inOrder.map(({ value = [] }) => Buffer.from(value).toString()),
@@ -105,7 +105,7 @@ test('no imported value gets the type of Ringleaf’s own file manifests', async
   const resource = '<resource><data encoding="base64">eA==</data><mime>application/vnd.ringleaf.file</mime></resource>';
   const enex = `<en-export><note><title>A</title><content></content>${resource}</note></en-export>`;
   await start(folderWith(t, { 'a.enex': enex })).ended();
-  const { siblings } = await office.ada.moves.keys.read(at('attachments/A/file'));
+  const { siblings } = await office.ada.moves.read(at('attachments/A/file'));
   assert.equal(siblings[0]?.contentType, 'application/octet-stream');
 });
 

@@ -124,7 +124,7 @@ test('a refused, discarded or abandoned import leaves no key and no file', async
 test('a key in conflict and a file that changed after the preview fail alone', async (t) => {
   const { office, imports, texts } = await setUp(t);
   for (const text of ['x', 'y'])
-    await office.ben.moves.keys.write({ ...at('a.md'), value: Buffer.from(text), contentType: 'text/markdown' });
+    await office.ben.moves.write({ ...at('a.md'), value: Buffer.from(text), contentType: 'text/markdown' });
   const folder = folderWith(t, { 'a.md': 'a', 'b.md': 'b', 'large.bin': LARGE });
   const job = imports.create({ bucket: 'b', paths: [folder] });
   job.preview();

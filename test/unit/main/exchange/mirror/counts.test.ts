@@ -19,8 +19,8 @@ async function withRecord(): Promise<Mirrored> {
 async function benTakesOne({ team }: Mirrored): Promise<void> {
   const ben = team.portsOf('ben');
   const addition = { additions: [{ field: 'n', amount: { units: -1n, scale: 0 } }], writeId: 'take' };
-  const put = await team.finish(prepareAddition(ben, NAME, await team.finish(ben.keys.read(NAME)), addition));
-  await team.finish(ben.keys.write({ ...put, context: '' }));
+  const put = await team.finish(prepareAddition(ben, NAME, await team.finish(ben.read(NAME)), addition));
+  await team.finish(ben.write({ ...put, context: '' }));
 }
 
 // @tier ci, portable

@@ -128,7 +128,7 @@ test('a stored log names the database beside it, also after a checkpoint', async
   for (const database of [two.open, two.closed]) {
     mirrored.disk.write(DB, database);
     await mirrored.run(3_000);
-    const { siblings } = await mirrored.team.finish(mirrored.ben.keys.read({ bucket: BUCKET, key: WAL }));
+    const { siblings } = await mirrored.team.finish(mirrored.ben.read({ bucket: BUCKET, key: WAL }));
     assert.deepEqual(
       siblings.map(({ contentType }) => contentType),
       [typeOf(database, two.wal)],
@@ -228,7 +228,7 @@ test('a closed database gets a teammate’s log, also after it was read beside a
     await mirrored.run(2_000);
     const log = { bucket: BUCKET, key: WAL, value: four.wal, contentType: typeOf(two.open, four.wal) };
     if (hasEarlierLog) await mirrored.benWrites(WAL, four.wal, log.contentType);
-    else await mirrored.team.finish(mirrored.ben.keys.write(log));
+    else await mirrored.team.finish(mirrored.ben.write(log));
     await mirrored.run();
     assert.deepEqual([filesOf(mirrored), mirrored.report.problems], [{ [DB]: two.open, [WAL]: four.wal }, []]);
   }

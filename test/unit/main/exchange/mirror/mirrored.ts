@@ -2,13 +2,13 @@
 import assert from 'node:assert/strict';
 import type { Mirror, MirrorAnswer } from '../../../../../main/contract/index.ts';
 import { listFolderPages } from '../../../../../main/data/files/local/pages.ts';
+import type { MovingKeys } from '../../../../../main/data/moves/moving-keys.ts';
 import { migrateLedger } from '../../../../../main/migrations/mirror-ledger.ts';
 import type { SyncPorts, Team } from '../../../../../main/exchange/mirror/ports.ts';
 import { savedSettings } from '../../../../../main/exchange/mirror/settings.ts';
 import { Sync } from '../../../../../main/exchange/mirror/sync.ts';
 import { makeMarker } from '../../../../../main/exchange/mirror/workspace.ts';
 import { moveKey } from '../../../../../main/data/moves/moving/move-key.ts';
-import type { MovePorts } from '../../../../../main/data/moves/ports.ts';
 import { isLive } from '../../../../../main/base/formats/versions.ts';
 import { BUCKET, MoveTeam, textOf, type TeamOptions } from '../../../../sim/moves/team.ts';
 import { savedValueOrUndefined } from '../../../../../main/base/runtime/saved.ts';
@@ -67,7 +67,7 @@ export class Mirrored {
     return mirrored;
   }
 
-  get ben(): MovePorts {
+  get ben(): MovingKeys {
     return this.team.portsOf('ben');
   }
 
@@ -138,7 +138,7 @@ export class Mirrored {
 
   /** Replaces all versions, as Ben. `undefined` deletes the key. */
   async benWrites(key: string, text: string | Buffer | undefined, contentType = 'text/markdown'): Promise<void> {
-    const { keys } = this.ben;
+    const keys = this.ben;
     const { context } = await this.team.finish(keys.read({ bucket: BUCKET, key }));
     const content =
       text === undefined ? { value: undefined, contentType: '' } : { value: Buffer.from(text), contentType };
@@ -152,7 +152,7 @@ export class Mirrored {
       const engine = { clock: systemClock, execute: this.team.execute.bind(this.team, 'ben') };
       for await (const { entries } of listFolderPages(engine, { bucket: BUCKET, prefix: '' })) {
         for (const { key } of entries.filter(({ live }) => live > 0)) {
-          const { siblings } = await this.ben.keys.read({ bucket: BUCKET, key });
+          const { siblings } = await this.ben.read({ bucket: BUCKET, key });
           keys[key] = siblings.map((one) => (isLive(one) ? textOf(one) : '-')).sort();
         }
       }
@@ -186,15 +186,11 @@ export class Mirrored {
         step(`after ${operation}`, name.key);
         return result;
       };
-    const { keys } = ada;
-    const moves: MovePorts = {
+    const moves: MovingKeys = {
       ...ada,
-      keys: {
-        ...keys,
-        read: around('get', keys.read),
-        history: around('history', keys.history),
-        write: around('write', keys.write),
-      },
+      read: around('get', ada.read),
+      history: around('history', ada.history),
+      write: around('write', ada.write),
     };
     const large = (): never => {
       throw new Error('there are no large files here');

@@ -5,7 +5,6 @@ import { chown, stat, utimes } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
-import { movePortsOf } from '../../../../../main/data/moves/ports.ts';
 import { Routes } from '../../../../../main/data/folder-moves/routes.ts';
 import { migrateLedger } from '../../../../../main/migrations/mirror-ledger.ts';
 import { Mirrors } from '../../../../../main/exchange/mirror/mirrors.ts';
@@ -48,7 +47,7 @@ async function mirrored(t: TestContext, bucket: string) {
         removals: { record: () => assert.fail(), includes: () => assert.fail() },
         deletions: { latest: () => Promise.resolve({}), onRecord: () => () => undefined },
       },
-      portsOf: (engine) => movePortsOf(openKeys(engine)),
+      portsOf: (engine) => openKeys(engine),
       ownership: { ownsAll: () => true, follow: () => undefined },
       jobs: { startMove: () => assert.fail(), ended: () => assert.fail() },
       merge: () => Promise.resolve(),

@@ -44,7 +44,7 @@ async function inConflict(): Promise<{ readonly mirrored: Mirrored; readonly cop
 
 async function keyAfterMove({ ben, team }: Mirrored, key: string): Promise<string | undefined> {
   const name = { bucket: BUCKET, key };
-  return (await team.finish(movedTo(ben, name, await team.finish(ben.keys.read(name)))))?.key;
+  return (await team.finish(movedTo(ben, name, await team.finish(ben.read(name)))))?.key;
 }
 
 test('the first pass joins both sides', async () => {
@@ -106,7 +106,7 @@ test('giving the copy a name keeps both versions, and deleting it does not', asy
     if (kind === 'keepBoth') mirrored.disk.rename(copy, 'b.md');
     else mirrored.disk.remove(copy);
     await mirrored.run(10_000);
-    const { siblings } = await mirrored.team.finish(mirrored.ben.keys.read({ bucket: BUCKET, key: 'a.md' }));
+    const { siblings } = await mirrored.team.finish(mirrored.ben.read({ bucket: BUCKET, key: 'a.md' }));
     assert.deepEqual(siblings.map(writeKind), [kind]);
   }
 });
@@ -164,7 +164,7 @@ for (const text of ['second', 'third', 'first']) {
     mirrored.disk.write('a.md', 'second');
     await mirrored.run();
     assert.deepEqual(await mirrored.keys(), { 'a.md': [text] });
-    const { versions } = await mirrored.team.finish(mirrored.ben.keys.history({ bucket: BUCKET, key: 'a.md' }));
+    const { versions } = await mirrored.team.finish(mirrored.ben.history({ bucket: BUCKET, key: 'a.md' }));
     assert.equal(versions.length, text === 'second' ? 1 : 2);
   });
 }

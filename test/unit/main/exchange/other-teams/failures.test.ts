@@ -88,7 +88,7 @@ test('the undo of a move keeps the copy of a file whose parts are gone from the 
   const bytes = randomBytes(3 * 1024 ** 2);
   const file = { ...name, contentType: 'video/mp4', size: bytes.length };
   const stored = await files.uploads.store(file, Readable.from([bytes]));
-  await moves.keys.write({ ...name, ...stored });
+  await moves.write({ ...name, ...stored });
   const manifest = decodeManifest(stored.value, stored.contentType) ?? assert.fail();
   const { id } = await call('startTeamCopy', { team, bucket: name.bucket, keys: [name.key], move: true, erase: false });
   assert.equal((await call('awaitJob', { id })).state, 'done');

@@ -6,7 +6,6 @@ import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import { openKeys } from '../../../../../main/base/engine/keys.ts';
 import { beginBucket } from '../../../../../main/data/folders/everywhere.ts';
 import { moveKey } from '../../../../../main/data/moves/moving/move-key.ts';
-import { movePortsOf } from '../../../../../main/data/moves/ports.ts';
 import { exportTable, importSheet, type SheetImport } from '../../../../../main/exchange/sheets/index.ts';
 import { cellToText } from '../../../../../main/shared/fields/cell.ts';
 import { EngineTeam, replaceKey } from '../../../../members/engine-team.ts';
@@ -34,7 +33,7 @@ test('a rename does not hide that a field was cleared', async () => {
   const { engine, put } = await openBucket([['Axe', '{"Borrower":"Ben"}']]);
   await put('Saw', '{"Borrower":"Anna"}');
   await put('Saw', '{}');
-  await moveKey(movePortsOf(openKeys(engine)), { bucket: 'b', key: 'Saw' }, { bucket: 'b', key: 'Jigsaw' });
+  await moveKey(openKeys(engine), { bucket: 'b', key: 'Saw' }, { bucket: 'b', key: 'Jigsaw' });
   assert.deepEqual(await take(engine, 'key,Borrower\nJigsaw,Anna'), [0, 'Borrower']);
 });
 

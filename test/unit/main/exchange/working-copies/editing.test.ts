@@ -126,7 +126,7 @@ test('a crash after a write, and a save while the member is down, cause no confl
   assert.deepEqual(office.states, ['saving']);
   await office.settle();
   assert.deepEqual(await office.texts(), ['2']);
-  assert.equal((await office.ben.moves.keys.history(NAME)).versions.length, 2);
+  assert.equal((await office.ben.moves.history(NAME)).versions.length, 2);
 });
 
 test('a save is stored while all other devices are offline', async (t) => {
@@ -165,7 +165,7 @@ test('saves made apart from a move end as one version at the new key', async (t)
   await office.engines.only('ada', 'ben', 'cleo');
   await office.engines.clock.sleep(60_000);
   await save('2');
-  await followMoves(office.ben.moves, NAME, await office.ben.moves.keys.read(NAME));
+  await followMoves(office.ben.moves, NAME, await office.ben.moves.read(NAME));
   await save('3');
   assert.deepEqual([await office.texts(), await office.texts(MOVED)], [['(deleted)'], ['3']]);
 });
@@ -292,7 +292,7 @@ test('keeping both versions sends no bytes, and can be repeated after an interru
   const { office, save } = await opened(t);
   await office.benWrites('ben');
   await save(LARGE);
-  const { siblings } = await office.ada.moves.keys.read(NAME);
+  const { siblings } = await office.ada.moves.read(NAME);
   const request = { ...NAME, dot: siblings.find(({ value }) => value?.length === 3)?.dot ?? '' };
   let bytes = 0;
   office.around = (command, run) => {

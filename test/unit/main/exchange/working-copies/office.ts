@@ -13,7 +13,6 @@ import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import { openKeys } from '../../../../../main/base/engine/keys.ts';
 import { Files } from '../../../../../main/data/files/files.ts';
 import { decodeManifest } from '../../../../../main/base/formats/manifest.ts';
-import { movePortsOf } from '../../../../../main/data/moves/ports.ts';
 import type { Command, Outcome } from '../../../../../p2p/index.ts';
 import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 import { testScope, type TestScope } from '../../../../virtual-time.ts';
@@ -60,7 +59,7 @@ export class Office {
 
   /** Replaces all versions, as Ben. `null` deletes the key. */
   async benWrites(text: string | null, name: KeyName = NAME): Promise<void> {
-    const { keys } = this.ben.moves;
+    const keys = this.ben.moves;
     const { context } = await keys.read(name);
     await keys.write({ ...name, context, value: text === null ? undefined : Buffer.from(text), contentType: 'x/y' });
   }
@@ -88,7 +87,7 @@ export class Office {
   /** The sorted contents of the key's siblings. */
   async texts(name: KeyName = NAME): Promise<readonly string[]> {
     const texts: string[] = [];
-    for (const { value, contentType } of (await this.ada.moves.keys.read(name)).siblings) {
+    for (const { value, contentType } of (await this.ada.moves.read(name)).siblings) {
       const manifest = value && decodeManifest(value, contentType);
       const bytes = manifest === undefined ? value : await buffer(this.ada.files.read(manifest));
       texts.push(bytes === undefined ? '(deleted)' : Buffer.from(bytes).toString());
@@ -114,12 +113,6 @@ export class Office {
     const around: EngineStep = async (command, next) => this.around(command, () => next.execute(command));
     const engine = withSteps<Engine>(this.engines.device(name).engine, name === 'ada' ? [around] : []);
     const files = new Files({ engine, roomBytes: () => Promise.resolve(Infinity) });
-    return {
-      id: 'team',
-      engine,
-      files,
-      presence: { publish: () => undefined },
-      moves: movePortsOf(openKeys(engine, { files })),
-    };
+    return { id: 'team', engine, files, presence: { publish: () => undefined }, moves: openKeys(engine, { files }) };
   }
 }

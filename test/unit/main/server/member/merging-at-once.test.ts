@@ -6,7 +6,6 @@ import { AutoMerge } from '../../../../../main/data/records/auto-merge.ts';
 import { DEFAULT_SETTINGS, type BucketSettings, type Command, type Outcome } from '../../../../../p2p/index.ts';
 import { QUIET, type SimOptions } from '../../../../sim/plans/options.ts';
 import { Simulator, UNWATCHED } from '../../../../sim/world/simulator.ts';
-import { movePortsOf } from '../../../../../main/data/moves/ports.ts';
 import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 import { KeyOrder } from '../../../../../main/base/engine/key-order.ts';
 import { openKeys } from '../../../../../main/base/engine/keys.ts';
@@ -63,14 +62,12 @@ test('members that merge at once make one value', async () => {
       (self) =>
         new AutoMerge(scope, {
           self,
-          moves: movePortsOf(
-            openKeys({
-              clock: systemClock,
-              keyOrder: new KeyOrder(),
-              execute: (command) => ask(self, command),
-              bucketSettings: () => SETTINGS,
-            }),
-          ),
+          moves: openKeys({
+            clock: systemClock,
+            keyOrder: new KeyOrder(),
+            execute: (command) => ask(self, command),
+            bucketSettings: () => SETTINGS,
+          }),
           engine: {
             execute: (command) => ask(self, command),
             onConflict: () => () => undefined,

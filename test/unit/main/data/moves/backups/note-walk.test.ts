@@ -13,7 +13,6 @@ import { KeyOrder } from '../../../../../../main/base/engine/key-order.ts';
 import { openKeys } from '../../../../../../main/base/engine/keys.ts';
 import { plainExport } from '../../../../../../main/exchange/exports/index.ts';
 import { moveKey } from '../../../../../../main/data/moves/moving/move-key.ts';
-import { movePortsOf } from '../../../../../../main/data/moves/ports.ts';
 import { exportTable } from '../../../../../../main/exchange/sheets/index.ts';
 import { CopySelection } from '../../../../../../main/exchange/other-teams/selection.ts';
 import { MOVES_BUCKET, type Command } from '../../../../../../p2p/index.ts';
@@ -142,12 +141,12 @@ for (const to of ['a', 'z'])
   // @tier ci
   test(`a note that is under both keys of a move to "${to}" is exported once`, async () => {
     const bucket = await filledBucket();
-    const ports = movePortsOf(openKeys(team.engine));
-    const keys: typeof ports.keys = {
-      ...ports.keys,
-      write: (put) => (put.value === undefined ? Promise.resolve('') : ports.keys.write(put)),
+    const ports = openKeys(team.engine);
+    const keys: typeof ports = {
+      ...ports,
+      write: (put) => (put.value === undefined ? Promise.resolve('') : ports.write(put)),
     };
-    await moveKey({ ...ports, keys }, nameOf(`${bucket}/m/1`), nameOf(`${bucket}/${to}`));
+    await moveKey(keys, nameOf(`${bucket}/m/1`), nameOf(`${bucket}/${to}`));
     for (const exported of Object.values(EXPORTS)) assertEachOnce(await exported(team.engine, bucket), bucket);
 
     await team.put(`${bucket}/${to}`, '{"name":"edited"}');

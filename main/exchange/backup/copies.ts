@@ -4,11 +4,10 @@
  *
  *     @i  tag actor   the counter is the original's. Edits inherit the mark, but the tag fits only the copy's write id.
  */
-import { difference } from '../../../../p2p/index.ts';
-import type { CausalContext, Dot, KeyState, ReadSibling } from '../../../../p2p/index.ts';
-import type { KeyName } from '../../../contract/index.ts';
-import { contextOf, dotOf, hashOfParts } from '../../../base/formats/versions.ts';
-import { IMPORTED } from '../record/marks.ts';
+import { difference, MARKS } from '../../../p2p/index.ts';
+import type { CausalContext, Dot, KeyState, ReadSibling } from '../../../p2p/index.ts';
+import type { KeyName } from '../../contract/index.ts';
+import { contextOf, dotOf, hashOfParts } from '../../base/formats/versions.ts';
 
 const TAG_CHARS = 8;
 
@@ -34,5 +33,5 @@ export function holdsUnmarkedCopy(state: KeyState, foreign: CausalContext): bool
 }
 
 function prefixOf({ bucket, key }: KeyName, writeId: string): string {
-  return `${IMPORTED}${hashOfParts(bucket, key, writeId).slice(0, TAG_CHARS)}`;
+  return `${MARKS.imported.prefix}${hashOfParts(bucket, key, writeId).slice(0, TAG_CHARS)}`;
 }

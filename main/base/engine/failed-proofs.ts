@@ -1,7 +1,17 @@
 /** Logs and counts the proofs that have failed, each once. */
-import { setNewest } from '../../../../p2p/maps.ts';
-import type { FailedProofs } from '../../../base/engine/engine.ts';
-import type { Log } from '../../../base/runtime/scope.ts';
+import { setNewest } from '../../../p2p/maps.ts';
+import type { KeyName } from '../../contract/index.ts';
+import type { Log } from '../runtime/scope.ts';
+
+/** The repairs of moves that this member has refused, because their proof failed. */
+export interface FailedProofs {
+  /** The failures by the name of their proof. */
+  readonly counts: ReadonlyMap<string, number>;
+  /** Logs and counts a failure, unless its id is known. */
+  report(id: string, name: KeyName, proof: string): void;
+  add(id: string): void;
+  has(id: string): boolean;
+}
 
 const REMEMBERED_MAX = 10_000;
 

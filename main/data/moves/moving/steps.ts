@@ -2,12 +2,7 @@
 import type { CausalContext, ReadSibling } from '../../../../p2p/index.ts';
 import { createWriteId, hasWriteId, writeKind } from '../../../../p2p/write-id.ts';
 import { MOVED_TYPE } from '../../../base/formats/values.ts';
-import { hashOfParts, isLive } from '../../../base/formats/versions.ts';
-
-export type Content = Pick<ReadSibling, 'value' | 'contentType' | 'origin'>;
-
-export const DEPARTED: Content = { value: undefined, contentType: MOVED_TYPE };
-export const DELETED_CONTENT: Content = { value: undefined, contentType: '' };
+import { type Content, hashOfParts } from '../../../base/formats/versions.ts';
 
 export interface Step {
   /** Names the step and its inputs. */
@@ -37,17 +32,4 @@ export function isWrittenBy(version: ReadSibling, kind: 'move' | 'relink', id: S
 /** The version as a sibling that only a person may merge. */
 export function forPerson(version: ReadSibling): ReadSibling {
   return { ...version, origin: 'apart' };
-}
-
-export function isDeletion(content: Content): boolean {
-  return !isLive(content) && !isDeparture(content);
-}
-
-export function isDeparture({ value, contentType }: Content): boolean {
-  return value === undefined && contentType === MOVED_TYPE;
-}
-
-export function isSame(a: Content, b: Content | undefined): boolean {
-  if (a.value === undefined || b?.value === undefined) return false;
-  return a.contentType === b.contentType && Buffer.compare(a.value, b.value) === 0;
 }

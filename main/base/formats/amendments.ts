@@ -4,10 +4,10 @@
  *
  *     @f  field 8 │ device 8      the counter is the time of the device's last amendment of the field
  */
-import { type CausalContext, difference, markEntries, type ReadOutcome, MARKS } from '../../../../p2p/index.ts';
-import type { ReadSibling } from '../../../../p2p/index.ts';
-import { hasLastChange, writeKind } from '../../../../p2p/write-id.ts';
-import { hashOfParts } from '../../../base/formats/versions.ts';
+import { type CausalContext, difference, markEntries, type ReadOutcome, MARKS } from '../../../p2p/index.ts';
+import type { ReadSibling } from '../../../p2p/index.ts';
+import { hasLastChange, writeKind } from '../../../p2p/write-id.ts';
+import { hashOfParts } from './versions.ts';
 
 const PREFIX = MARKS.amended.prefix;
 const ID_CHARS = 8;

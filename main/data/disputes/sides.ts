@@ -6,18 +6,17 @@
  *            │         └── amended by Dana ─┴──▶ Ada's side, with both amendments
  *            └── Ben ───── amended by Cem ─────▶ Ben's side, with both amendments
  */
-import { covers, difference, EMPTY_CONTEXT, intersection, seenTwice, union, unionOf } from '../../../../p2p/index.ts';
-import { type CausalContext, type ReadSibling, withoutMarks, withWrite } from '../../../../p2p/index.ts';
-import { hasLastChange } from '../../../../p2p/write-id.ts';
-import { covering, dotOf } from '../../../base/formats/versions.ts';
-import { withField } from '../../../shared/fields/record.ts';
-import { fieldsOfText } from '../../../shared/fields/resolved-record.ts';
-import { groupBy } from '../../../shared/group-by.ts';
-import { isSameJson } from '../../../shared/merge/disputed-fields.ts';
-import { utf8TextOf } from '../record/counted.ts';
-import { lastChangeOf } from '../record/move-log.ts';
-import { fieldIdOf, includes, isReleased, lastAmendmentOf } from './field-marks.ts';
-import { markedFieldsIn, releaseMark, rivalMark, rivalMarksIn, vectorOf } from './field-marks.ts';
+import { covers, difference, EMPTY_CONTEXT, intersection, seenTwice, union, unionOf } from '../../../p2p/index.ts';
+import { type CausalContext, type ReadSibling, withoutMarks, withWrite } from '../../../p2p/index.ts';
+import { hasLastChange } from '../../../p2p/write-id.ts';
+import { utf8TextOf } from '../../base/formats/values.ts';
+import { covering, dotOf, lastChangeOf } from '../../base/formats/versions.ts';
+import { withField } from '../../shared/fields/record.ts';
+import { fieldsOfText } from '../../shared/fields/resolved-record.ts';
+import { groupBy } from '../../shared/group-by.ts';
+import { isSameJson } from '../../shared/merge/disputed-fields.ts';
+import { fieldIdOf, includes, isReleased, lastAmendmentOf } from '../../base/formats/amendments.ts';
+import { markedFieldsIn, releaseMark, rivalMark, rivalMarksIn, vectorOf } from '../../base/formats/amendments.ts';
 
 export interface Side {
   /** Has the side's author, time and content type. */

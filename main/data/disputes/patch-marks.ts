@@ -8,8 +8,8 @@
  *     @p  device 8 │ slot      the counter is 1 + lap · 2^40 + a 40-bit hash of the patch's id
  */
 import { createHash } from 'node:crypto';
-import { type CausalContext, markEntries, REPLACED_MAX, MARKS } from '../../../../p2p/index.ts';
-import { hashOfParts } from '../../../base/formats/versions.ts';
+import { type CausalContext, markEntries, REPLACED_MAX, MARKS } from '../../../p2p/index.ts';
+import { hashOfParts } from '../../base/formats/versions.ts';
 
 const PREFIX = MARKS.patched.prefix;
 const DEVICE_CHARS = 8;

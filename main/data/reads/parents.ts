@@ -1,8 +1,8 @@
 /** Finds the versions that each version's writer had seen. */
-import { covers, type EarlierVersion, hasKnownParents } from '../../../../p2p/index.ts';
-import type { Sibling } from '../../../contract/index.ts';
-import { dotOf } from '../../../base/formats/versions.ts';
-import { keyId } from '../../../shared/same-key.ts';
+import { covers, type EarlierVersion, hasKnownParents } from '../../../p2p/index.ts';
+import type { Sibling } from '../../contract/index.ts';
+import { dotOf } from '../../base/formats/versions.ts';
+import { keyId } from '../../shared/same-key.ts';
 
 type Version = EarlierVersion & Pick<Sibling, 'at' | 'otherRecord'>;
 
