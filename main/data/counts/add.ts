@@ -24,9 +24,19 @@ import { alignedRead, type Counted, isSameRecord } from '../../base/formats/alig
 import { utf8TextOf } from '../../base/formats/values.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
-import { type Decimal, decimalText, isBlankField, parseDecimal, withMovements } from '../../base/formats/movements.ts';
+import {
+  type Decimal,
+  decimalText,
+  inverseOf,
+  isBlankField,
+  type Movements,
+  movementsOf,
+  parseDecimal,
+  withMovements,
+} from '../../base/formats/movements.ts';
 import { covering, hashOfParts, isLive } from '../../base/formats/versions.ts';
 import { t } from '../../shared/messages/errors.ts';
+import { isSameKey } from '../../shared/same-key.ts';
 import {
   movedTo,
   counted,
@@ -79,7 +89,7 @@ export async function prepareAddition(
   const target = await findMovementTarget(ports, name, first);
   const wanted = additions.filter(({ amount }) => amount.units !== 0n);
   checkNumbers(target.text, additions);
-  if (wanted.length === 0) return putOf(name, target, []);
+  if (wanted.length === 0) return putOf(name, target, netOf([]));
 
   const key = entryKeyOf(target, writeId);
   const reading = ports.read({ bucket: COUNTS_BUCKET, key });
@@ -90,7 +100,7 @@ export async function prepareAddition(
   if (earlier !== undefined) {
     const asked = wanted.map(({ field, amount }) => ({ field, amount: decimalText(amount) }));
     if (summaryOf(earlier.changes) !== summaryOf(asked)) throw new ApiError('BAD_REQUEST', WRITE_ID_REUSED);
-    return putOf(name, target, mergesAutomatically(ports, name.bucket) ? attempts : [earlier]);
+    return putOf(name, target, netOf(mergesAutomatically(ports, name.bucket) ? attempts : [earlier]));
   }
   const changes: Change[] = [];
   for (const addition of wanted) {
@@ -99,7 +109,7 @@ export async function prepareAddition(
   }
   const attempt = { name, stay: target.stay, changes, by: ports.self, at: ports.clock.wallMs() };
   await writeEntry(ports, key, [attempt], entry?.context ?? '');
-  return putOf(name, target, [attempt]);
+  return putOf(name, target, netOf([attempt]));
 }
 
 /** Whether a version in `read` includes the addition with this write id. */
@@ -130,11 +140,31 @@ export async function settleEntry(ports: Keys, key: string, entry: ReadOutcome):
       const target = await findMovementTarget(ports, home.name, home.read, origin);
       const same = attempts.filter(({ changes }) => summaryOf(changes) === summaryOf(first.changes));
       if (difference(netMovements(same), target.movements).upper.size > 0)
-        await ports.write(putOf(home.name, target, same));
+        await ports.write(putOf(home.name, target, netOf(same)));
+      for (const attempt of same.slice(1).filter(({ name }) => !isSameKey(name, home.name)))
+        await cancelInTwin(ports, attempt, origin);
     }
   }
   await writeEntry(ports, key, attempts, entry.context);
   return { state: 'several-notes', read: entry };
+}
+
+/**
+ * Records that were created apart at one key can share an origin. If one of them has moved away with the first attempt,
+ * the other still has the later one.
+ */
+async function cancelInTwin(keys: Keys, attempt: Attempt, origin: string): Promise<void> {
+  const { name, changes } = attempt;
+  const { read } = await followMoves(keys, name, await keys.read(name));
+  const records = await Promise.all(read.siblings.filter(isLive).map((one) => counted(keys, name, one)));
+  const inverse = movementsOf(changes.map(inverseOf));
+  const lacks = (movements: Movements, record: Counted): boolean =>
+    difference(movements, record.movements).upper.size > 0;
+  const isOpen = (one: Counted): boolean =>
+    one.origins.includes(origin) && !lacks(movementsOf(changes), one) && lacks(inverse, one);
+  if (!records.some(isOpen)) return;
+  const target = await findMovementTarget(keys, name, read, origin);
+  await keys.write(putOf(name, target, { ...netOf([attempt]), net: inverse }));
 }
 
 /**
@@ -184,10 +214,18 @@ async function settledRead(ports: Keys, name: KeyName, first: ReadOutcome): Prom
   return read;
 }
 
-function putOf({ bucket, key }: KeyName, target: Target, attempts: readonly Attempt[]): RecordPut {
+interface Net {
+  readonly net: Movements;
+  /** The fields that the movements refer to. */
+  readonly names: readonly string[];
+}
+
+function netOf(attempts: readonly Attempt[]): Net {
+  return { net: netMovements(attempts), names: attempts.flatMap(({ changes }) => changes.map(({ field }) => field)) };
+}
+
+function putOf({ bucket, key }: KeyName, target: Target, { net, names }: Net): RecordPut {
   const { version, text, movements, past, stay, isDisputed } = target;
-  const net = netMovements(attempts);
-  const names = attempts.flatMap(({ changes }) => changes.map(({ field }) => field));
   const value = withMovements(text, difference(net, movements), names);
   const marks = countedRecordMarks(stay, { ...target, movements: union(movements, net) });
   // The client's write id would hide one of two attempts, and with it the marks that its number includes.

@@ -30,7 +30,9 @@ export function relinked(text: string, contentType: string, rewrites: readonly R
 export function withoutTargets(text: string, contentType: string): string {
   const blank: Finder = ({ kind, target }) => ({ kind, from: target, to: '', label: '' });
   const inNote = (note: string): string =>
-    withTargets(relinkedNote(note, blank), () => '').replaceAll(/\[(?:[^\\[\]]|\\.)*\]\(\)/g, '[]()');
+    relinkedNote(note, blank)
+      .replaceAll(/\]\([^\s()]+\)/g, ']()')
+      .replaceAll(/\[(?:[^\\[\]]|\\.)*\]\(\)/g, '[]()');
   const language = languageOf(contentType);
   if (language !== 'json') return language === 'text' ? text : inNote(text);
   return fieldsWithLinks(text).reduce(

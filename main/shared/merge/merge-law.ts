@@ -30,7 +30,8 @@ export interface Merge<T> {
 export type Violations = ReadonlyMap<string, 'line' | 'number'>;
 
 const NUMBER = /-?\d+(?:[.,]\d+)*/g;
-const MEANINGFUL = /[\p{L}\p{N}\p{So}]/u;
+/** Matches a line that has content, unlike `---` or an empty list item. */
+export const MEANINGFUL = /[\p{L}\p{N}\p{So}]/u;
 
 /**
  * Returns the lines, normalized by `normalizeLineContent`, for which `result` breaks a rule listed at the top of this

@@ -44,6 +44,48 @@ for (const [title, side] of [
     assert.deepEqual([edit.origin, asLastChanged(edit).writtenBy, base], ['apart', 'ben', undefined]);
   });
 
+const LOST_EDITS = [
+  ['moves a line under another heading', 'text/markdown', '# A\n- pay\n# B\n', '# A\n# B\n- pay\n'],
+  ['moves a tick', 'text/markdown', '# A\n- [x] pill\n# B\n- [ ] pill\n', '# A\n- [ ] pill\n# B\n- [x] pill\n'],
+  ['changes only a link', 'text/markdown', '[[A]]\n', '[[B]]\n'],
+  ['changes a line of a body', 'application/json', '{"ringleaf_body":"a\\nb"}', '{"ringleaf_body":"a\\nc"}'],
+  ['clears a field', 'application/json', '{"a":1,"b":2}', '{"a":1}'],
+  ['adds an item to a list', 'application/json', '{"tags":["a"]}', '{"tags":["a","b"]}'],
+  [
+    'swaps values of two items',
+    'application/json',
+    '[{"n":"a","q":1},{"n":"b","q":2}]',
+    '[{"n":"a","q":2},{"n":"b","q":1}]',
+  ],
+  ['replaces a file', 'application/pdf', '\xff1', '\xff2'],
+] as const;
+
+for (const [title, contentType, before, after] of LOST_EDITS)
+  test(`a false base does not drop an edit that ${title}`, async (t) => {
+    t.mock.method(Acts.prototype, 'basesOf', (_: VersionAt, late: VersionAt) => [late]);
+    const team = new MoveTeam({ members: 2 });
+    const ada = new Desk(team, 'ada');
+    const write = (text: string, context = ''): Promise<string> =>
+      team.finish(ada.ports.write({ ...nameOf('a'), value: Buffer.from(text, 'latin1'), contentType, context }));
+    await team.run(2_000);
+    const context = await write(before);
+    await ada.move('ac');
+    await write(after, context);
+    await team.run(20_000);
+    const texts = (await ada.read('c')).siblings.map(({ value = [] }) => Buffer.from(value).toString('latin1'));
+    assert.deepEqual(texts.sort(), [before, after].sort());
+  });
+
+test('a false base does not drop an edit that the other side has made and undone', async (t) => {
+  t.mock.method(Acts.prototype, 'basesOf', (_: VersionAt, late: VersionAt) => [late]);
+  const { titles } = await apart(async (ada, ben) => {
+    await ada.move('ac');
+    for (const letters of ['1234', '123']) await ada.write('c', letters);
+    await ben.write('a', '1234');
+  });
+  assert.deepEqual(titles, { b: '789', c: '123 1234' });
+});
+
 test('a false base does not bring back a line that an earlier edit has removed', async (t) => {
   t.mock.method(Acts.prototype, 'basesOf', (_: VersionAt, late: VersionAt) => [late]);
   const { titles } = await apart(async (ada, ben) => {
@@ -144,6 +186,21 @@ test('in a last-writer-wins bucket, every write needs a proof', async () => {
   const key = { name: nameOf('a'), siblings: (await ada.read('a')).siblings };
   const writing = replaceVersions(ada.ports, key, DEPARTED, { id: [], past: EMPTY_CONTEXT });
   await assert.rejects(team.finish(writing), { code: 'HAS_SIBLINGS' });
+});
+
+test('in a last-writer-wins bucket, an edit after an interrupted move stays, and can be moved', async () => {
+  const team = new MoveTeam({ members: 2, settings: { ...FOLDER, resolution: 'lww' } });
+  const ada = new Desk(team, 'ada');
+  await team.run(2_000);
+  await ada.write('a', '123');
+  const keys = ada.ports;
+  const write: typeof keys.write = (put) => (put.key === 'a' ? Promise.reject(new Error('stopped')) : keys.write(put));
+  await assert.rejects(team.finish(moveKey({ ...keys, write }, nameOf('a'), nameOf('c'))), /stopped/);
+  await ada.write('a', '12Y');
+  await assert.rejects(ada.move('ac'), { code: 'KEY_EXISTS' });
+  await ada.write('c', undefined);
+  await ada.move('ac');
+  assert.deepEqual((await ada.read('c')).siblings.map(lettersOf), ['12Y']);
 });
 
 async function sabotage(seeds: readonly number[]): Promise<void> {

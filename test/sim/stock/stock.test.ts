@@ -6,14 +6,15 @@ import { COUNTS_BUCKET } from '../../../p2p/index.ts';
 import { runStock } from './run-seed.ts';
 
 const SEEDS = Math.ceil(Number(process.env['SIM_SEEDS'] ?? 700) / 4);
-/** Each of these seeds once found a bug, and predates groups and rounds. */
-const REGRESSIONS = [26, 38, 49, 73, 76, 143];
+/** Each of these seeds once found a bug. */
+const REGRESSIONS = [26, 38, 49, 73, 76, 143, 331, 921];
 
 test(`seeds 1 to ${SEEDS} count every change once`, async () => {
   let retries = 0;
   for (const seed of new Set([...Array.from({ length: SEEDS }, (_, index) => index + 1), ...REGRESSIONS])) {
     const run = await runStock(seed);
     assert.equal(run.violation?.message, undefined, `seed ${seed}`);
+    assert.deepEqual(run.failedProofs, [], `seed ${seed}`);
     retries += run.retries;
   }
   assert.ok(retries > SEEDS, 'changes are retried');

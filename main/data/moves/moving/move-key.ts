@@ -5,7 +5,7 @@
 import { covers, dotName, EMPTY_CONTEXT, intersection, union, unionOf } from '../../../../p2p/index.ts';
 import type { CausalContext, ReadOutcome, ReadSibling } from '../../../../p2p/index.ts';
 import { isByMember, writeKind } from '../../../../p2p/write-id.ts';
-import { mergesAutomatically } from '../../../base/engine/keys.ts';
+import { type Keys, mergesAutomatically } from '../../../base/engine/keys.ts';
 import { aligned, type Counted, isSameRecord } from '../../../base/formats/aligning.ts';
 import { ApiError } from '../../../contract/api-error.ts';
 import type { KeyName } from '../../../contract/index.ts';
@@ -400,10 +400,9 @@ async function copyOverwritten(keys: MovingKeys, move: Move, { siblings: moved }
   if (last === undefined || covers(move.context, dotOf(last.dot)) || last.writtenAt < movedAt) return;
   const { siblings } = await keys.read(move.to);
   const past = union(covering(siblings.filter(({ origin }) => origin === 'moved')), arrivalMark(move.arrival));
-  const acts = await Acts.read(keys, [{ name: move.to, context: past }]);
   // The overwritten write had replaced the moved version, whatever its context. An edit of the copy is later, and stays.
   const by = [{ name: move.from, context: move.context }];
-  const proof = acts && ({ kind: 'deleted', by, evidence: acts.evidence } as const);
+  const proof = { kind: 'deleted', by, evidence: { sites: [], moves: [move], isPartial: false } } as const;
   const step = { id: [move.id, last.dot], past, isCopy: true };
   await replaceVersions(keys, { name: move.to, siblings }, last, step, proof).catch(whyUnproven);
 }
@@ -411,12 +410,17 @@ async function copyOverwritten(keys: MovingKeys, move: Move, { siblings: moved }
 /** Finishes a move that has reached its new key, on behalf of a member that may have given up. */
 export async function finishIfArrived(keys: MovingKeys, move: Move): Promise<void> {
   const [source, target] = await Promise.all([keys.read(move.from), keys.read(move.to)]);
-  const hasBegun = hasMark(contextOf(target), arrivalMark(move.arrival)) && descendsFrom(source, move);
+  const hasBegun = hasMark(contextOf(target), arrivalMark(move.arrival)) && canFinish(keys, source, move);
   if (hasBegun) await finish(keys, move, source, target);
 }
 
-/** Whether the old key still covers a moved version. Its context is reset once its tombstone is collected. */
-function descendsFrom(source: Source, { versions }: Move): boolean {
+/**
+ * Whether the old key still covers a moved version. Its context is reset once its tombstone is collected. In a
+ * last-writer-wins bucket, the departure would also replace a later edit, so the record then stays at both keys.
+ */
+function canFinish(keys: Keys, source: Source, { from, versions, context }: Move): boolean {
+  const isEdited = source.siblings.some((one) => isLive(one) && !isIn(context, one));
+  if (isEdited && keys.bucketSettings(from.bucket).resolution === 'lww') return false;
   return versions.some((dot) => covers(contextOf(source), dotOf(dot)));
 }
 
@@ -469,7 +473,7 @@ async function unfinished(
   if (open.length === 0) return undefined;
   const moves = (await readMoves(keys, logOf(from))).filter((move) => open.some(({ id }) => id === move.id));
   if (moves.length === 0 && target.siblings.some(isLive)) throw stillArriving();
-  return moves.find((move) => descendsFrom(source, move));
+  return moves.find((move) => canFinish(keys, source, move));
 }
 
 async function finish(keys: MovingKeys, begun: Move, source: Source, target: ReadOutcome): Promise<void> {

@@ -1,9 +1,9 @@
 /** Compares the versions of a record unit by unit, to check a merge or a deletion. It uses no merge base. */
-import { isByMember, writeKind, writeTraits } from '../../../../p2p/write-id.ts';
+import { isByMember, writeTraits } from '../../../../p2p/write-id.ts';
 import { type Content, isSame } from '../../../base/formats/versions.ts';
 import type { MergeKind } from '../../../shared/merge/versions.ts';
 import { hasCarried } from '../record/marks.ts';
-import { countUnits, differOnlyInLinks, listUnits, type Units } from './units.ts';
+import { countUnits, differOnlyInLinks, isFiller, listUnits, type Units } from './units.ts';
 import { isRoot, type Node, type VersionGraph } from './version-graph.ts';
 
 export class Changes {
@@ -27,26 +27,23 @@ export class Changes {
   }
 
   /**
-   * Whether each difference between `input` and `result` is a change in the history of `other`, which no later change
-   * in the history of `input` has reverted. A merge that drops an edit fails, because nobody has removed it.
+   * Whether each difference between `input` and `result` is a change that the history of `other` has, and `input` lacks.
+   * A merge that drops an edit fails, because nobody has removed it.
    */
   areAllMade(input: Node, other: Node, result: Units): boolean {
     const own = this.#unitsAt(input) ?? new Map<string, number>();
-    const differences = [...new Set([...own.keys(), ...result.keys()])].flatMap((unit) => {
+    const seen = new Set([input, ...this.#graph.ancestorsOf(input)]);
+    const theirs = [other, ...this.#graph.ancestorsOf(other)];
+    const [shared, unseen] = [theirs.filter((one) => seen.has(one)), theirs.filter((one) => !seen.has(one))];
+    return [...new Set([...own.keys(), ...result.keys()])].every((unit) => {
       const sign = Math.sign((result.get(unit) ?? 0) - (own.get(unit) ?? 0));
-      return sign === 0 ? [] : [[unit, sign] as const];
+      const count = (way: number): number => unseen.filter((one) => this.#changes(one, unit, way)).length;
+      if (sign === 0 || (sign > 0 && isFiller(unit)) || count(sign) > count(-sign)) return true;
+      // A context can cover a version whose edit it lacks. That edit is still due, unless somebody has reverted it.
+      const isReverted = (node: Node): boolean =>
+        [...seen, ...unseen].some((one) => this.#graph.ancestorsOf(one).has(node) && this.#changes(one, unit, -sign));
+      return shared.some((node) => this.#changes(node, unit, sign) && !isReverted(node));
     });
-    const open = new Map(differences);
-    const seen = [input, ...this.#graph.ancestorsOf(input)];
-    const candidates = [other, ...this.#graph.ancestorsOf(other)];
-    // The shared versions come last, so a merge that holds costs only as much as the two sides have diverged.
-    for (const node of candidates.toSorted((a, b) => Number(seen.includes(a)) - Number(seen.includes(b)))) {
-      if (open.size === 0) break;
-      const later = seen.filter((one) => this.#graph.ancestorsOf(one).has(node));
-      for (const [unit, sign] of open)
-        if (this.#changes(node, unit, sign) && !later.some((one) => this.#changes(one, unit, -sign))) open.delete(unit);
-    }
-    return open.size === 0;
   }
 
   /** Whether each unit of the version is in one of `others`. */
@@ -69,10 +66,10 @@ export class Changes {
 
   #parentsOf(node: Node): readonly Units[] {
     const { kept, past } = node;
-    // A copy changes nothing, and neither does a merge base that was written to the new key.
-    const isCopy = kept && (writeKind(kept) === 'move' || (isByMember(kept) && isRoot(node) && !hasCarried(past)));
+    // A merge base that was written to the new key is older than the moved version, and reverts nothing.
+    const isBase = kept && isByMember(kept) && isRoot(node) && !hasCarried(past);
     const parents =
-      this.#parents.get(node) ?? (isCopy ? [] : this.#graph.parentsOf(node).flatMap((one) => this.#unitsAt(one) ?? []));
+      this.#parents.get(node) ?? (isBase ? [] : this.#graph.parentsOf(node).flatMap((one) => this.#unitsAt(one) ?? []));
     this.#parents.set(node, parents);
     return parents;
   }

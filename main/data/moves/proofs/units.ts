@@ -1,15 +1,22 @@
 /** Splits a value into the *units* that a merge takes whole: lines, also those of a field, fields, and list items. */
 import { isUtf8 } from 'node:buffer';
 import { hashOfValue } from '../../../base/formats/values.ts';
-import type { Content } from '../../../base/formats/versions.ts';
+import { type Content, hashOfParts } from '../../../base/formats/versions.ts';
 import { withoutTargets } from '../../../shared/links/rewrites.ts';
 import { canonical, isArray, isObject, type Json, member, parseLossless } from '../../../shared/merge/json-value.ts';
-import { withoutMark } from '../../../shared/merge/merge-law.ts';
-import { isBlankLine, isTicked, normalizeLineContent } from '../../../shared/merge/outline.ts';
+import { MEANINGFUL, withoutMark } from '../../../shared/merge/merge-law.ts';
+import { isBlankLine, isTicked, normalizeLineContent, outlineOf, withoutLevel } from '../../../shared/merge/outline.ts';
 import type { MergeKind } from '../../../shared/merge/versions.ts';
 
 /** How often a value has each unit. */
 export type Units = ReadonlyMap<string, number>;
+
+const FILLER = '\0';
+
+/** Whether the unit is a line without content, such as `---`. A merge may move or keep those, but must not lose them. */
+export function isFiller(unit: string): boolean {
+  return unit.startsWith(FILLER);
+}
 
 /** The units in their order. Returns `undefined` for a value that is not of this kind. */
 export function listUnits(content: Content, kind: MergeKind): readonly string[] | undefined {
@@ -35,11 +42,26 @@ function textWithoutTargets({ value = new Uint8Array(), contentType }: Content):
   return withoutTargets(Buffer.from(value).toString(isUtf8(value) ? 'utf8' : 'latin1'), contentType);
 }
 
-/** A tick is a unit of its own, because one person may tick an item that another adds too. */
+/**
+ * As in a merge, a line is identified by its text and its ancestors in the outline. A tick is a unit of its own, because
+ * one person may tick an item that another adds too.
+ */
 function linesOf(text: string, path: string): readonly string[] {
-  return withoutMark(text.split(/\r\n?|\n/)).flatMap((line) => {
-    const unit = `${path}\n${normalizeLineContent(line)}`;
-    return isBlankLine(line) ? [] : isTicked(line) ? [unit, `${unit}\nticked`] : [unit];
+  const lines = withoutMark(text.split(/\r\n?|\n/));
+  const outline = outlineOf(lines);
+  const places = new Map([[-1, path]]);
+  const placeUnder = (parent: number): string => {
+    const place =
+      places.get(parent) ??
+      hashOfParts(places.get(outline[parent]?.parent ?? -1), normalizeLineContent(withoutLevel(lines[parent] ?? '')));
+    places.set(parent, place);
+    return place;
+  };
+  return lines.flatMap((line, at) => {
+    const [place, content] = [placeUnder(outline[at]?.parent ?? -1), normalizeLineContent(line)];
+    if (!MEANINGFUL.test(content)) return isBlankLine(line) ? [] : FILLER + path + content.trim();
+    const unit = `${place}\n${content}`;
+    return isTicked(line) ? [unit, `${unit}\nticked`] : unit;
   });
 }
 
@@ -49,7 +71,8 @@ function fieldsOf(value: Json, path: string): readonly string[] {
   if (isArray(value))
     return value.flatMap((item) => {
       const id = isObject(item) ? member(item, 'id') : undefined;
-      return fieldsOf(item, id === undefined ? path : `${path}#${canonical(id)}`);
+      if (id !== undefined) return fieldsOf(item, `${path}#${canonical(id)}`);
+      return typeof item === 'string' ? linesOf(item, path) : `${path} ${canonical(item)}`;
     });
   if (isObject(value)) return Object.entries(value).flatMap(([name, one]) => fieldsOf(one, path + canonical(name)));
   return value === null ? [] : [`${path} ${canonical(value)}`];
