@@ -1,5 +1,5 @@
 /**
- * The registry of permanent ids, in a last-writer-wins bucket. main/data/moves/README.md explains the design.
+ * The registry of permanent ids, in a last-writer-wins bucket. main/data/ids/README.md explains the design.
  *
  *     id/ID           {version: 1, bucket, key, context, dot, isReplaced?}: where the record was last seen
  *     at/HASH         the ids at the key with this hash, separated by spaces

@@ -151,7 +151,7 @@ async function writeVersions(
 /**
  * Dates a record one millisecond later, and its base one earlier. With exactly the author and time of a replaced version,
  * members since release 0.6 would take it for a late amendment of that version, and fold it into a sibling: see
- * `moves/disputes/sides.ts`.
+ * `disputes/sides.ts`.
  */
 function distinctChangeOf(part: Part, { version, change }: Replaced): Change | undefined {
   if (change === undefined || !isJsonType(version.contentType)) return change;

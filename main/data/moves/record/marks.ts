@@ -1,6 +1,6 @@
 /**
  * A *mark* is an extra entry in a causal context that records an event, such as a move. Later writes inherit it, so a
- * version's context shows whether its writer had seen that move. main/data/moves/README.md explains the design.
+ * version's context shows whether its writer had seen that move. main/data/moves/record/README.md explains the design.
  *
  *     @<  log id   *arrival*: the record came to this key. The counter is the move's depth (`fate.ts`). A *birth* is an
  *                  arrival without a move, and has dots for its log.

@@ -1,5 +1,5 @@
 /**
- * A record's identity (main/data/moves/README.md). A *stay* is the time that one record spends at one key: renaming `A`
+ * A record's identity (main/data/moves/record/README.md). A *stay* is the time that one record spends at one key: renaming `A`
  * to `B` and back makes three. The *origin* is a hash of the first key and stay. A mark repeats it in each later stay.
  */
 import { EMPTY_CONTEXT, union, unionOf, type CausalContext, type ReadSibling } from '../../../../p2p/index.ts';
