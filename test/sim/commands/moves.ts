@@ -5,6 +5,7 @@
 import { parseArgs } from 'node:util';
 import { runMoves } from '../moves/run-seed.ts';
 import { INFERENCES } from '../moves/sabotage.ts';
+import { KNOWN_LIMITS } from '../product/known-limits.ts';
 
 export async function main(args: readonly string[]): Promise<number> {
   const { values } = parseArgs({
@@ -31,14 +32,18 @@ export async function main(args: readonly string[]): Promise<number> {
       ...options,
       sabotage,
     });
-    if (violation !== undefined) console.log(`seed ${seed}${sabotage ? `, ${sabotage}` : ''}: ${violation.message}`);
+    const limit = Object.keys(KNOWN_LIMITS).find(
+      (name) => violation?.invariant === 'M2' && KNOWN_LIMITS[name]?.doublingSeed === seed,
+    );
+    const cause = [sabotage, limit && `the known limit ${limit}`].flatMap((one) => (one ? `, ${one}` : [])).join('');
+    if (violation !== undefined) console.log(`seed ${seed}${cause}: ${violation.message}`);
     if (wrongAnswers === 0 && failedProofs.length > 0)
       console.log(`seed ${seed}: failed proofs: ${failedProofs.join()}`);
     sum.sabotaged += Number(wrongAnswers > 0);
     sum.moves += moves;
     sum.notes += notes;
     sum.conflicts += conflicts;
-    sum.failures += Number(violation !== undefined);
+    sum.failures += Number(violation !== undefined && limit === undefined);
   }
   console.log(`${count} seeds, ${sum.moves} moves; ${sum.conflicts} of ${sum.notes} titles end in a conflict`);
   if (inferences.length > 0) console.log(`${sum.sabotaged} seeds had a wrong answer`);

@@ -2,6 +2,7 @@
 /** Fails once a known limit is fixed, so that the list names only limits that exist. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { runMoves } from '../moves/run-seed.ts';
 import { KNOWN_LIMITS } from './known-limits.ts';
 import type { Run } from './run-seed.ts';
 import { parseSteps } from './step.ts';
@@ -24,3 +25,9 @@ test('the steps of each known limit break its law', async (t) => {
       assert.equal(steps.length, plan.steps.length, 'a step was skipped');
     });
 });
+
+for (const [name, { doublingSeed }] of Object.entries(KNOWN_LIMITS))
+  if (doublingSeed !== undefined)
+    test(`${name} doubles a note, and loses nothing`, async () => {
+      assert.equal((await runMoves(doublingSeed)).violation?.invariant, 'M2');
+    });

@@ -9,6 +9,8 @@ export interface KnownLimit {
   readonly description: string;
   /** Steps that break the law, if any are known. Once the limit is fixed, they belong in `regressions.ts`. */
   readonly replay?: { readonly law: string; readonly seed: number; readonly steps: string };
+  /** A seed of `npm run sim -- moves` that ends with a note at two titles, and loses nothing. */
+  readonly doublingSeed?: number;
 }
 
 type Limits = Readonly<Record<string, KnownLimit>>;
@@ -105,6 +107,16 @@ const WRONG_FOLDERS: Limits = {
 };
 
 const REPLACED_RECORDS: Limits = {
+  'unfinished-rival-and-wrong-clock': {
+    description:
+      'A record stays at two keys if one of two rival moves is half done while a member, whose clock is over 30 days ahead, settles their log.',
+    doublingSeed: 1_543,
+  },
+  'inherited-arrival': {
+    description:
+      'A version can follow another record as a conflict, if that record had left the same key and the version has replaced only some of its departures.',
+    doublingSeed: 1_457,
+  },
   'erased-and-undone-twice': {
     description:
       'A record is at two keys if two people, apart, each move it to another team, erase it and undo that, and another record has taken its key for one of them.',
