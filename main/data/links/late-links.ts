@@ -4,7 +4,13 @@
  * renderer/content/notes/README.md explains the design.
  */
 import * as v from 'valibot';
-import { covers, isInternalBucket, MOVES_BUCKET, type ReadSibling, type Store } from '../../../p2p/index.ts';
+import {
+  type HistoryOutcome,
+  isInternalBucket,
+  MOVES_BUCKET,
+  type ReadSibling,
+  type Store,
+} from '../../../p2p/index.ts';
 import { writeKind, writeTraits } from '../../../p2p/write-id.ts';
 import { isReader } from '../../base/engine/access.ts';
 import type { Engine } from '../../base/engine/engine.ts';
@@ -14,17 +20,17 @@ import type { EngineStep, KeyEngine } from '../../base/engine/steps.ts';
 import { savedRows, type SavedRows, savedValueOrUndefined } from '../../base/runtime/saved.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { type Progress, repeat, WorkQueue } from '../../base/runtime/work-queue.ts';
-import type { KeyName, WrittenTarget } from '../../contract/index.ts';
+import type { KeyName } from '../../contract/index.ts';
 import { isFile, languageOf } from '../../shared/content-type.ts';
 import { distinctNames } from '../../shared/links/graph.ts';
-import { scanNote } from '../../shared/links/scan.ts';
 import { isSameKey, keyId, keyNameOf } from '../../shared/same-key.ts';
-import { dotOf, hashOfParts, hashOfKey, isLive } from '../../base/formats/versions.ts';
-import { movesFrom, locate, loadHistoryTrail, type TrailVersion, resolveRecordOrigin } from '../moves/index.ts';
-import { hasSeen, latestOf, replacesExactly } from './link-author.ts';
+import { hashOfParts, hashOfKey, isLive } from '../../base/formats/versions.ts';
+import { loadHistoryTrail, locate, type Located, movesFrom, resolveRecordOrigin } from '../moves/index.ts';
+import { latestOf, replacesExactly } from './link-author.ts';
 import type { Links } from './links.ts';
-import { type LineFilter, relink } from './relink.ts';
+import { relink } from './relink.ts';
 import { DAY_MS } from '../../shared/time-of-day.ts';
+import { hasLink, isAdded, LINK_SIGNS, linkLinesOf, ownLines, parentsOf, rewrittenLinksIn } from './link-lines.ts';
 
 const RECORD = v.object({ bucket: v.string(), key: v.string(), origin: v.string() });
 const WRITTEN_LINK = v.object({
@@ -38,6 +44,22 @@ const WRITTEN_LINK = v.object({
   isRewrite: v.optional(v.boolean(), false),
 });
 type WrittenLink = v.InferOutput<typeof WRITTEN_LINK>;
+
+/** The links of one note that are due. They share its reads, because a note may have thousands. */
+interface Check {
+  readonly note: WrittenLink['note'];
+  readonly ids: Set<string>;
+}
+
+/** The reads of a note, each made when a link first needs it. */
+interface NoteReads {
+  readonly isAtFirstKey: boolean;
+  readonly found: Located;
+  history?: HistoryOutcome;
+  past?: Awaited<ReturnType<typeof readPast>>;
+  /** A link has been rewritten since. */
+  isOutdated?: true;
+}
 
 /** A write of this device. */
 interface Write extends KeyName {
@@ -67,8 +89,6 @@ const EARLY_READS_MAX = 4;
 /** The move's own job has usually rewritten the link by then. */
 const DELAY_MS = 4_000;
 const QUEUE = { failure: 'A link could not follow its target; it is tried again.', isDetached: true };
-const LINK_SIGNS = ['[[', '](', ']:'];
-
 /** Reports the writes that may add links, in buckets that merge automatically. */
 export function reportLinkWrites(listeners: WriteListeners): EngineStep {
   let reads = 0;
@@ -116,7 +136,7 @@ class LateLinks {
   readonly #watched = new Map<string, Set<string>>();
   /** The `hashOfKey` of the keys at which a note or target is deleted. This device's own write may undelete it. */
   readonly #deleted = new Set<string>();
-  readonly #checks: WorkQueue<string>;
+  readonly #checks: WorkQueue<Check>;
 
   constructor(scope: Scope, init: LateLinksInit) {
     const { engine, ports } = (this.#init = init);
@@ -124,9 +144,13 @@ class LateLinks {
     this.#saved = savedRows(init.store, 'written-link/1/', { schema: WRITTEN_LINK });
     this.#checks = new WorkQueue(scope, {
       ...QUEUE,
-      idOf: (id) => id,
+      idOf: ({ note }) => keyId(note) + note.origin,
+      merge(earlier, later) {
+        for (const id of later.ids) earlier.ids.add(id);
+        return earlier;
+      },
       delayMs: DELAY_MS,
-      run: (id) => this.#check(id),
+      run: (check, signal) => this.#checkNote(check, signal),
     });
     const writes = new WorkQueue<Write>(scope, {
       ...QUEUE,
@@ -151,7 +175,12 @@ class LateLinks {
   }
 
   #changed(log: string): void {
-    for (const id of this.#watched.get(log) ?? []) this.#checks.add(id);
+    for (const id of this.#watched.get(log) ?? []) this.#schedule(id);
+  }
+
+  #schedule(id: string, delayMs?: number): void {
+    const note = this.#links.get(id)?.note;
+    if (note !== undefined) this.#checks.add({ note, ids: new Set([id]) }, delayMs);
   }
 
   /** Finds the version that a write has made, and its parents. Only a write that met another one needs the history. */
@@ -177,10 +206,9 @@ class LateLinks {
     if (own?.value === undefined) return;
     const isRewrite = writeKind(own) === 'relink';
     if (isRewrite) this.#changed(hashOfKey(name));
-    const [text, before] = [textOf(own), parents.map(textOf)];
-    if (before.map(linkLinesOf).includes(linkLinesOf(text))) return;
+    if (parents.map(linkLinesOf).includes(linkLinesOf(own))) return;
     const scanned = await links.scan(name.bucket, [{ bytes: own.value, contentType: own.contentType }]);
-    const targets = scanned.links.filter((link) => isAdded(link, text, before));
+    const targets = scanned.links.filter((link) => isAdded(link, own, parents));
     const origin = targets.length === 0 ? undefined : await resolveRecordOrigin(this.#local, name, own);
     if (origin === undefined) return;
     // A write must not scan a table.
@@ -200,7 +228,7 @@ class LateLinks {
         isRewrite,
       };
       this.#links.set(id, one);
-      this.#checks.add(id);
+      this.#schedule(id);
       mutations.push(this.#saved.mutation(id, one));
     }
     if (mutations.length > 0) await store.commit(mutations);
@@ -227,15 +255,39 @@ class LateLinks {
     for (const [id] of dropped) this.#links.delete(id);
     this.#watched.clear();
     this.#deleted.clear();
-    for (const id of this.#links.keys()) this.#checks.add(id, 0);
+    for (const id of this.#links.keys()) this.#schedule(id, 0);
     if (dropped.length > 0) await store.commit(dropped.map(([id]) => this.#saved.mutation(id, undefined)));
   }
 
-  async #check(id: string): Promise<Progress> {
-    const written = this.#links.get(id);
-    if (written === undefined || isReader(this.#init.engine)) return 'done';
-    const isAtFirstKey = (await this.#recordsAt(written.note)).some(({ origin }) => origin === written.note.origin);
-    const [note, target] = [await this.#locate(id, written.note), await this.#locate(id, written.target)];
+  async #checkNote({ note, ids }: Check, signal: AbortSignal): Promise<Progress> {
+    if (isReader(this.#init.engine)) return 'done';
+    let reads: NoteReads | undefined;
+    // The note's key is watched before it is read, so that no move falls between the two.
+    for (const id of ids) this.#watch(id, note);
+    for (const id of ids) {
+      const written = this.#links.get(id);
+      if (signal.aborted) break;
+      if (written !== undefined && (reads === undefined || reads.isOutdated)) reads = await this.#readNote(note);
+      // One link that cannot be checked must not hold up the others.
+      const progress = written && reads ? await unlessRefused(this.#check(id, written, reads)) : 'done';
+      if (progress === 'done') ids.delete(id);
+    }
+    return ids.size === 0 ? 'done' : 'retry';
+  }
+
+  async #readNote(note: WrittenLink['note']): Promise<NoteReads> {
+    const isAtFirstKey = (await this.#recordsAt(note)).some(({ origin }) => origin === note.origin);
+    return { isAtFirstKey, found: await locate(this.#local, note) };
+  }
+
+  async #check(id: string, written: WrittenLink, reads: NoteReads): Promise<Progress> {
+    const { isAtFirstKey, found: note } = reads;
+    this.#watch(id, written.target);
+    const target = await locate(this.#local, written.target);
+    for (const found of [note, target]) {
+      if (found.state !== 'unknown') this.#watch(id, found.name);
+      if (found.state === 'deleted' || found.state === 'departed') this.#deleted.add(hashOfKey(found.name));
+    }
     if ([note, target].some((one) => one.state === 'unknown' && one.isArriving)) return 'retry';
     if (note.state !== 'live' || target.state === 'unknown' || target.siblings.length === 0) return 'done';
     const hasNoteMoved = !isSameKey(note.name, written.note);
@@ -246,7 +298,7 @@ class LateLinks {
     if (hasNoteMoved && isAtFirstKey) return 'retry';
     // A deleted record leaves its links to its successor, and a rival file leaves them to its copy.
     const mayCorrect = !written.isRewrite && target.siblings.some((one) => isLive(one) && !isFile(one.contentType));
-    const result = await this.#redirect(written, note.name, target.name, mayCorrect);
+    const result = await this.#redirect(written, { note: note.name, target: target.name }, reads, mayCorrect);
     if (result !== 'settled') return result;
     if (!written.isRewrite) return 'done';
     if (this.#links.get(id) === written && this.#links.delete(id)) await this.#saved.remove(id);
@@ -258,13 +310,9 @@ class LateLinks {
     return (await movesFrom(this.#local, from)).some(({ isDeleted, to }) => isDeleted && isSameKey(to, now));
   }
 
-  async #locate(id: string, record: WrittenLink['target']): ReturnType<typeof locate> {
-    const watch = (log: string): unknown => this.#watched.set(log, (this.#watched.get(log) ?? new Set()).add(id));
-    watch(hashOfKey(record));
-    const found = await locate(this.#local, record);
-    if (found.state !== 'unknown') watch(hashOfKey(found.name));
-    if (found.state === 'deleted' || found.state === 'departed') this.#deleted.add(hashOfKey(found.name));
-    return found;
+  #watch(id: string, name: KeyName): void {
+    const log = hashOfKey(name);
+    this.#watched.set(log, (this.#watched.get(log) ?? new Set()).add(id));
   }
 
   /**
@@ -273,23 +321,16 @@ class LateLinks {
    */
   async #redirect(
     written: WrittenLink,
-    note: KeyName,
-    target: KeyName,
+    { note, target }: Readonly<Record<'note' | 'target', KeyName>>,
+    reads: NoteReads,
     mayCorrect: boolean,
   ): Promise<Progress | 'settled'> {
     const { ports, links, self } = this.#init;
-    const history = await ports.history(note);
-    if (!mayCorrect && !hasLink(history.siblings, written.link)) return 'settled';
-    const { siblings, versions } = await loadHistoryTrail(ports, note, history);
-    const trail = [...siblings, ...versions].map((one) => ({ at: note, ...one }));
-    // The trail lists a late edit only once if it has followed its note unchanged.
-    const histories = await Promise.all(
-      distinctNames([written.note, ...trail.map(({ at }) => at)]).map(async (at) => {
-        const found = isSameKey(at, note) ? history : await ports.history(keyNameOf(at));
-        return [...found.siblings, ...found.versions].map((one) => ({ ...one, at }));
-      }),
-    );
-    const rewritten = mayCorrect ? findRewritten(written, histories, siblings) : undefined;
+    reads.history ??= await ports.history(note);
+    if (!mayCorrect && !hasLink(reads.history.siblings, written.link)) return 'settled';
+    reads.past ??= await readPast(ports, { first: written.note, note }, reads.history);
+    const { siblings, trail, histories, findRewritten } = reads.past;
+    const rewritten = mayCorrect ? findRewritten(written) : undefined;
     const { link } = rewritten ?? written;
     if (!hasLink(siblings, link)) return 'settled';
     const moves = { note: { from: written.note, to: note }, target: { from: written.target, to: target } };
@@ -302,113 +343,27 @@ class LateLinks {
     if (plan.rewrites.length === 0) return 'done';
     const late = histories.flat().filter(({ at, dot }) => dot === written.dot && !isSameKey(at, note));
     const isOwn = rewritten ? (line: string) => line === rewritten.line : ownLines(written, [...trail, ...late], self);
-    if (isOwn !== undefined || plan.isDead) await relink(ports, note, plan.rewrites, isOwn);
+    if (isOwn === undefined && !plan.isDead) return 'settled';
+    reads.isOutdated = true;
+    await relink(ports, note, plan.rewrites, isOwn);
     return 'settled';
   }
 }
 
-/**
- * Finds a link on a line that only members have changed since it was written. A line that another edit has also
- * written belongs to nobody, so two devices never correct each other.
- * @param histories The versions at each key that the note has had.
- */
-function findRewritten(
-  { note, dot, link }: WrittenLink,
-  histories: readonly (readonly (ReadSibling & { readonly at: KeyName })[])[],
-  siblings: readonly ReadSibling[],
-): { readonly line: string; readonly link: WrittenTarget } | undefined {
-  if (!histories.flat().some((one) => writeKind(one) === 'relink')) return undefined;
-  const rewrites = new Map<string | undefined, readonly string[]>();
-  const foreign = new Set<string>();
-  /** The position of the link among the links of each line. */
-  const places = new Map<string, number>();
-  for (const { version, line, replaced } of histories.flatMap(addedLines))
-    if (writeKind(version) === 'relink') rewrites.set(replaced, [...(rewrites.get(replaced) ?? []), line]);
-    else if (version.dot !== dot || !isSameKey(version.at, note)) foreign.add(line);
-    else if (countOf(link, line) === 1)
-      places.set(
-        line,
-        scanNote(line).links.findIndex(({ target }) => target === link.target),
-      );
-  const present = new Set(siblings.map(textOf).flatMap(linesOf));
-  for (const [line, place] of places) {
-    if (foreign.has(line)) continue;
-    for (const next of rewrites.get(line) ?? []) places.set(next, place);
-    const found = present.has(line) ? scanNote(line).links[place] : undefined;
-    if (found?.kind === link.kind && found.target !== link.target && countOf(found, line) === 1)
-      return { line, link: { kind: found.kind, target: found.target } };
-  }
-  return undefined;
-}
-
-/** The lines that edits and rewrites have added at one key. `replaced` is known if the number of lines is unchanged. */
-function addedLines(versions: readonly (ReadSibling & { readonly at: KeyName })[]) {
-  return versions.flatMap((version) => {
-    if (!writeTraits(version).watchesLinks) return [];
-    const before = parentsOf(version, versions).map(textOf).flatMap(linesOf);
-    const [old, lines] = [new Set(before), linesOf(textOf(version))];
-    const aligned = lines.length === before.length ? before : [];
-    return lines.flatMap((line, at) => (old.has(line) ? [] : { version, line, replaced: aligned[at] }));
-  });
-}
-
-function hasLink(versions: readonly ReadSibling[], link: WrittenTarget): boolean {
-  return versions.some((one) => countOf(link, textOf(one)) > 0);
-}
-
-/**
- * Tells the lines with this device's link from those on which somebody has written the same link since, who may have
- * meant another record. Returns `undefined` if the history does not reach back far enough.
- */
-function ownLines(
-  { note, dot, link }: WrittenLink,
-  trail: readonly (TrailVersion & { readonly at: KeyName })[],
-  self: string,
-): LineFilter | undefined {
-  const versionsAt = (name: KeyName) => trail.filter(({ at, otherRecord }) => !otherRecord && isSameKey(at, name));
-  const since = versionsAt(note).filter((one) => one.dot === dot || covers(one.past, dotOf(dot)));
-  const own = since.find((one) => one.writtenBy === self && !since.some((earlier) => hasSeen(one, earlier)));
-  if (own === undefined) return undefined;
-  const others = trail.flatMap((one) => {
-    const isEarlier = isSameKey(one.at, note) && (one.dot === own.dot || hasSeen(own, one));
-    if (isEarlier || one.otherRecord || writeTraits(one).repeatsLinks) return [];
-    const before = parentsOf(one, versionsAt(one.at)).map(textOf);
-    // An import of an export brings this device's own lines back.
-    const old = new Set([...before, ...(writeTraits(one).watchesLinks ? [] : [textOf(own)])].flatMap(linesOf));
-    return isAdded(link, textOf(one), before) ? linesOf(textOf(one)).filter((line) => !old.has(line)) : [];
-  });
-  const [written, excluded] = [new Set(linesOf(textOf(own))), new Set(others)];
-  return (line) => excluded.size === 0 || (written.has(line) && !excluded.has(line));
-}
-
-function parentsOf(version: ReadSibling, all: readonly ReadSibling[]): readonly ReadSibling[] {
-  return latestOf(all.filter((one) => hasSeen(version, one)));
-}
-
-/** Whether a text has the link more often than each of the texts that it replaces. */
-function isAdded(link: WrittenTarget, text: string, before: readonly string[]): boolean {
-  return countOf(link, text) > Math.max(0, ...before.map((one) => countOf(link, one)));
-}
-
-/** The lines on which a link's target can be written. An edit that keeps them adds no link, and needs no parsing. */
-function linkLinesOf(text: string): string {
-  const lines = linesOf(text).filter((line) => line.trim() !== '');
-  return lines
-    .filter((line, at) => LINK_SIGNS.some((sign) => line.includes(sign) || lines[at - 1]?.trimEnd().endsWith(sign)))
-    .join('\n');
-}
-
-/** Counts without parsing, so the result includes links in code. */
-function countOf({ kind, target }: WrittenTarget, text: string): number {
-  const [opening, closing] = kind === 'name' ? [/\[\[\s*$/, /^\s*[\]|\\]/] : [/[(:<]\s*$/, /^(?:[\s)>"\\]|$)/];
-  const parts = text.split(text.includes(target) ? target : JSON.stringify(target).slice(1, -1));
-  return parts.filter((part, at) => closing.test(part) && opening.test(parts[at - 1] ?? '')).length;
-}
-
-function textOf({ value = new Uint8Array() }: ReadSibling): string {
-  return Buffer.from(value).toString();
-}
-
-function linesOf(text: string): readonly string[] {
-  return text.split('\n');
+/** The versions of a note at all its keys. `first` is the key at which its links were written. */
+async function readPast(
+  keys: Keys,
+  { first, note }: Readonly<Record<'first' | 'note', KeyName>>,
+  history: HistoryOutcome,
+) {
+  const { siblings, versions } = await loadHistoryTrail(keys, note, history);
+  const trail = [...siblings, ...versions].map((one) => ({ at: note, ...one }));
+  // The trail lists a late edit only once if it has followed its note unchanged.
+  const histories = await Promise.all(
+    distinctNames([first, ...trail.map(({ at }) => at)]).map(async (at) => {
+      const found = isSameKey(at, note) ? history : await keys.history(keyNameOf(at));
+      return [...found.siblings, ...found.versions].map((one) => ({ ...one, at }));
+    }),
+  );
+  return { siblings, trail, histories, findRewritten: rewrittenLinksIn(histories, siblings) };
 }
