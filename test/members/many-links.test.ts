@@ -22,7 +22,7 @@ async function charsDecoded(t: TestContext, links: number): Promise<number> {
   await ada.call('move', { from: { bucket, key: 'Index.md' }, to: { bucket, key: 'Old/Index.md' } });
   await team.pass(20_000);
   mock.restore();
-  return mock.calls.filter(({ result }) => result === text).length * text.length;
+  return mock.calls.filter(({ result }: { result: unknown }) => result === text).length * text.length;
 }
 
 test('the cost of remembering and checking links is linear in their number', TIMEOUT, async (t) => {

@@ -284,10 +284,7 @@ class LateLinks {
     const { isAtFirstKey, found: note } = reads;
     this.#watch(id, written.target);
     const target = await locate(this.#local, written.target);
-    for (const found of [note, target]) {
-      if (found.state !== 'unknown') this.#watch(id, found.name);
-      if (found.state === 'deleted' || found.state === 'departed') this.#deleted.add(hashOfKey(found.name));
-    }
+    for (const found of [note, target]) this.#watchFound(id, found);
     if ([note, target].some((one) => one.state === 'unknown' && one.isArriving)) return 'retry';
     if (note.state !== 'live' || target.state === 'unknown' || target.siblings.length === 0) return 'done';
     const hasNoteMoved = !isSameKey(note.name, written.note);
@@ -308,6 +305,11 @@ class LateLinks {
   /** Whether a deleted record has only made room for a new one, which takes over its links. */
   async #wasReplaced(from: KeyName, now: KeyName): Promise<boolean> {
     return (await movesFrom(this.#local, from)).some(({ isDeleted, to }) => isDeleted && isSameKey(to, now));
+  }
+
+  #watchFound(id: string, found: NoteReads['found']): void {
+    if (found.state !== 'unknown') this.#watch(id, found.name);
+    if (found.state === 'deleted' || found.state === 'departed') this.#deleted.add(hashOfKey(found.name));
   }
 
   #watch(id: string, name: KeyName): void {
