@@ -160,7 +160,15 @@ export function scanNote(source: string): Omit<Scanned, 'links'> & { readonly li
 
 /** Parses a note with line feeds in linear time. Markup across a division of a long paragraph stays text. */
 export function parseLongNote(text: string): Tree {
-  return markdown.parse(withShortLines(text));
+  return parse(withShortLines(text));
+}
+
+let lastParsed: { readonly text: string; readonly tree: Tree } | undefined;
+
+/** The index reads a note's words and then its links, and a move rewrites the links and then checks them. */
+function parse(text: string): Tree {
+  if (lastParsed?.text !== text) lastParsed = { text, tree: markdown.parse(text) };
+  return lastParsed.tree;
 }
 
 /** Replaces the space before a link with a line break. At twice the limit, any character before a bracket will do. */
@@ -190,7 +198,7 @@ function scanBody(text: string, offset: number): { readonly links: readonly Plac
   const placeOf = ({ from, to }: Place): Place => ({ from: from + offset, to: to + offset });
   const nodes: SyntaxNode[] = [];
   const definitions = new Map<string, SyntaxNode>();
-  markdown.parse(text).iterate({
+  parse(text).iterate({
     enter(cursor) {
       const { name } = cursor;
       if (name === 'Tag') tags.push(textOf(cursor).slice(1));
