@@ -9,7 +9,7 @@
  * Links can fail in one direction, so two kinds of evidence are distinguished. Any message ends a silence. Only a reply
  * proves that the member also receives our messages, so only a reply clears a failed probe. Otherwise a member that can
  * send but not receive would flap with every frame. A long transfer needs acknowledgements, so its progress proves both
- * directions too, and explains why replies are late.
+ * directions too, and explains why replies are late. So does this member's own backlog (`backlog.ts`).
  *
  * A team larger than `connectedMembersMax` has no full mesh. An unconnected member is then alive while its heartbeats
  * arrive, and goes down when a peer reports losing it and no later heartbeat refutes that (SWIM, Das et al., 2002,
@@ -56,6 +56,7 @@ interface Rumour {
 export class FailureDetector {
   readonly #config: DetectorConfig;
   readonly #slots: MemberSlots;
+  readonly #isQueued: (sentMs: number) => boolean;
   readonly #contactMs = new Column(Number.NaN);
   readonly #movingMs = new Map<MemberId, number>();
   readonly #marks = new Column(0, 'byte');
@@ -72,9 +73,11 @@ export class FailureDetector {
   #quietUntilMs = Number.NEGATIVE_INFINITY;
   #silence: Silence = { members: 0, connectedMs: 0, distantMs: 0, answerMs: 0 };
 
-  constructor(config: DetectorConfig, slots = new MemberSlots()) {
+  /** @param isQueued Whether a request of that time may still be queued behind this member's batches. */
+  constructor(config: DetectorConfig, slots = new MemberSlots(), isQueued: (sentMs: number) => boolean = () => false) {
     this.#config = config;
     this.#slots = slots;
+    this.#isQueued = isQueued;
   }
 
   setSilence(silence: Silence): void {
@@ -203,6 +206,10 @@ export class FailureDetector {
     if (this.isConnected(member) && !isMoving) this.#mark(member, PROBE_FAILED);
   }
 
+  hasFailedProbe(member: MemberId): boolean {
+    return (this.#marks.get(this.#slots.find(member)) & PROBE_FAILED) !== 0;
+  }
+
   /** Records a rumour that the member was lost at `heartbeat`. Returns true if the rumour is new. */
   rumoured(member: MemberId, heartbeat: number, nowMs: number): boolean {
     const known = this.#rumours.get(member);
@@ -274,7 +281,8 @@ export class FailureDetector {
     const outstanding = this.#outstanding.get(member);
     if (outstanding === undefined) return false;
     const limitMs = Math.max(this.#config.suspectAfterMs, this.#silence.answerMs);
-    return nowMs - outstanding.sinceMs > (outstanding.hasContact ? ONE_WAY_TIMEOUT_FACTOR : 1) * limitMs;
+    const isLate = nowMs - outstanding.sinceMs > (outstanding.hasContact ? ONE_WAY_TIMEOUT_FACTOR : 1) * limitMs;
+    return isLate && !this.#isQueued(outstanding.sinceMs);
   }
 
   /** Monotonic ms, or `undefined` before any evidence. */
@@ -300,7 +308,8 @@ export class FailureDetector {
   #connectedLiveness(member: MemberId, marks: number, silenceMs: number, nowMs: number): Liveness {
     const stretch = this.#stretch(this.#silence.connectedMs);
     if (silenceMs > this.#config.downAfterMs * stretch) return 'down';
-    const isSilent = silenceMs > this.#config.suspectAfterMs * stretch;
+    const overdueMs = silenceMs - this.#config.suspectAfterMs * stretch;
+    const isSilent = overdueMs > 0 && !this.#isQueued(nowMs - overdueMs);
     return isSilent || (marks & PROBE_FAILED) !== 0 || this.isReplyOverdue(member, nowMs) ? 'suspect' : 'alive';
   }
 

@@ -27,6 +27,7 @@ import { HANDOVER_MARK } from './listen-addresses.ts';
 import { LostStores } from './lost-stores.ts';
 import { MemberSlots } from './member-slots.ts';
 import { Disconnections } from './disconnections.ts';
+import { Backlog } from './backlog.ts';
 import { Prober } from './prober.ts';
 import { Roster } from './roster.ts';
 import { SlowPeers } from './slow-peers.ts';
@@ -59,6 +60,7 @@ export class TeamState implements Team {
   readonly heartbeats: Heartbeats;
   readonly detector: FailureDetector;
   readonly prober: Prober;
+  readonly backlog: Backlog;
   readonly slowPeers = new SlowPeers();
   readonly keepers: Keepers = new Keepers(this);
   /** Also replaces the members that are long absent only by the wall clock. It decides pulls, and never alarms. */
@@ -104,8 +106,12 @@ export class TeamState implements Team {
     this.facts = new FactTree(this.roster, this.buckets);
     this.slots = slots ?? new MemberSlots();
     this.heartbeats = new Heartbeats(this.slots);
-    this.detector = new FailureDetector(kernel.config, this.slots);
-    this.prober = new Prober(kernel, this.detector);
+    this.backlog = new Backlog(kernel, {
+      probe: (member, burstMs) => this.prober.probe(member, burstMs),
+      hasFailedProbe: (member) => this.detector.hasFailedProbe(member),
+    });
+    this.detector = new FailureDetector(kernel.config, this.slots, (sentMs) => this.backlog.waitMs(sentMs) > 0);
+    this.prober = new Prober(kernel, this.detector, this.backlog);
     this.disconnections = new Disconnections(kernel);
     this.lostStores = new LostStores(kernel, this.self);
     this.placement = new Placement([], team.partitions);

@@ -7,7 +7,7 @@
  *                          └─► repeated after twice the delay if the fallback is also silent
  *
  * A lagging replica's reply still counts. Each position in the preference list has at most one fallback that is neither
- * failed nor lagging.
+ * failed nor lagging. Silence does not count while a write is queued behind this member's batches (`backlog.ts`).
  */
 import type { Kernel } from '../kernel/kernel.ts';
 import type { TeamState } from '../membership/team-state.ts';
@@ -26,13 +26,15 @@ const BULK_FACTOR = 5;
 export type ResponseState = 'pending' | 'sent' | 'retrying';
 
 export interface Hedged {
-  readonly request: { readonly ref: KeyRef; readonly sloppy: boolean };
+  readonly request: { readonly ref: KeyRef; readonly sloppy: boolean; readonly batchBytes?: number | undefined };
   readonly tally: Tally;
   readonly requestIds: number[];
   readonly timers: ReturnType<Kernel['after']>[];
   readonly response: ResponseState;
   /** Whether each target is sent a large value. */
   readonly isLarge?: boolean;
+  /** When a write was sent. Reads have none, because their hedges are too small to lengthen a backlog. */
+  readonly sentMs?: number | undefined;
   /** The hedge delay has passed, so optional replies are not awaited. */
   isHedged: boolean;
 }
@@ -79,6 +81,8 @@ export class Hedging<R extends Hedged> {
   }
 
   #hedge(request: R, afterMs: number): void {
+    const waitMs = request.sentMs === undefined ? 0 : this.#team.backlog.waitMs(request.sentMs);
+    if (waitMs > 0) return this.#awaitBacklog(request, afterMs, waitMs);
     const isFirst = !request.isHedged;
     let isPostponed = false;
     request.isHedged = true;
@@ -91,6 +95,15 @@ export class Hedging<R extends Hedged> {
     }
     this.#steps.hedged(request);
     if (request.response === 'pending' || isPostponed) this.#hedgeAfter(request, 2 * afterMs);
+    this.#steps.advance(request);
+  }
+
+  /** A single write stops awaiting optional copies as usual. A batch awaits them, since hints would resend its values. */
+  #awaitBacklog(request: R, afterMs: number, waitMs: number): void {
+    request.timers.push(this.#kernel.after(waitMs, () => this.#hedge(request, afterMs)));
+    if (request.isHedged || request.request.batchBytes !== undefined) return;
+    request.isHedged = true;
+    this.#steps.hedged(request);
     this.#steps.advance(request);
   }
 

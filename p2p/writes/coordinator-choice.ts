@@ -30,7 +30,7 @@ export class CoordinatorChoice {
   }
 
   order(request: PutRequest, primaries: readonly MemberId[]): readonly MemberId[] {
-    if (request.isBatched !== true || !isSmall(request)) return primaries;
+    if (request.batchBytes === undefined || !isSmall(request)) return primaries;
     const self = this.#self;
     const preferred = primaries
       .filter((member) => this.#hasRoom(member, request))

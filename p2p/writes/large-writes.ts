@@ -12,7 +12,7 @@ import type { PutRequest } from './put-request.ts';
 /** Half a second at 2 Mbit/s. With a lower threshold, long notes would wait behind files. */
 export const LARGE_VALUE_BYTES = 128 * 1024;
 /** The client takes a member for hung after 40 s of silence. */
-const LARGE_VALUE_TIMEOUT_MS = 30_000;
+export const EXTENDED_TIMEOUT_MS = 30_000;
 const EXTENSION_MS = 2_000;
 
 interface Write {
@@ -55,5 +55,5 @@ function remainingMs(kernel: Kernel, write: Write): number {
 
 function longestWaitMs({ request, isLarge }: Write): number {
   if (request.ref.bucket === PARTS_BUCKET) return Infinity;
-  return isLarge && request.hasDefaultTimeout === true && request.w !== 'any' ? LARGE_VALUE_TIMEOUT_MS : 0;
+  return isLarge && request.hasDefaultTimeout === true && request.w !== 'any' ? EXTENDED_TIMEOUT_MS : 0;
 }

@@ -58,7 +58,7 @@ export class PendingReplicas {
         this.#advance(put);
       });
       put.requestIds.push(id);
-      put.isSent = true;
+      put.sentMs = this.#kernel.now.nowMs;
     }
     // Give up on members that have stopped being pending owners since the write began.
     for (const { member } of put.pendingTally?.outstanding() ?? []) {

@@ -3,7 +3,8 @@
  * fallback. It keeps its write id, so a write that did arrive is not duplicated.
  *
  * `coordinator-choice.ts` orders the primaries. Slow ones are tried last. A narrow link looks prompt while it is idle,
- * so a file part also moves on to the next primary once other parts have overtaken it.
+ * so a file part also moves on to the next primary once other parts have overtaken it. A primary's time does not
+ * end while the write is queued behind this member's batches (`queued-writes.ts`).
  */
 import { PARTS_BUCKET } from '../buckets.ts';
 import { contextToken } from '../causality/context-token.ts';
@@ -22,6 +23,8 @@ import type { PutCoordinator } from './put-coordinator.ts';
 import type { PutGroups } from './put-groups.ts';
 import type { PutRequest } from './put-request.ts';
 import { isSmall, isStrict } from './put-request.ts';
+import { addToBacklog, backlogExtensionMs } from './queued-writes.ts';
+import { transferBytes } from './write-rate.ts';
 
 /** The fraction of the remaining time that each primary gets to reply. */
 const SHARE_OF_TIME = 0.4;
@@ -34,6 +37,8 @@ interface Forwarding extends Retryable {
   readonly context: string | undefined;
   /** A primary refused the write without storing it. */
   isRefused: boolean;
+  /** The time that the write has waited for the backlog. The remaining primaries keep their share of the timeout. */
+  extendedMs: number;
 }
 
 /** Routes this device's writes to their coordinator. */
@@ -74,6 +79,7 @@ export class PutRouter {
         placementHash: this.#team.placementHash(),
         attempt,
         isRefused: false,
+        extendedMs: 0,
       },
       this.#choice.order(request, primaries),
     );
@@ -97,8 +103,8 @@ export class PutRouter {
   }
 
   #forward(forwarding: Forwarding, primaries: readonly MemberId[]): void {
-    const { request, context } = forwarding;
-    const leftMs = Math.max(0, Math.floor(forwarding.startedMs + request.timeoutMs - this.#kernel.now.nowMs));
+    const { request, context, startedMs, extendedMs } = forwarding;
+    const leftMs = Math.max(0, Math.floor(startedMs + request.timeoutMs + extendedMs - this.#kernel.now.nowMs));
     const isSloppy = !isStrict(request);
     const alive = primaries.filter((member) => this.#team.liveness(member) === 'alive');
     // A strict write has no fallback, so suspected primaries are tried last.
@@ -113,9 +119,11 @@ export class PutRouter {
     const shareMs = Math.ceil(leftMs * SHARE_OF_TIME);
     const alternatives = others.filter((member) => alive.includes(member));
     const ended = this.#choice.sent(next, request);
+    const dequeued = addToBacklog(this.#team, request, next, transferBytes(request));
     const stopWaiting = this.#awaitPrimary(forwarding, next, { shareMs, alternatives }, () => {
       this.#kernel.forget(id);
       ended(false);
+      dequeued?.(false);
       this.#team.prober.probe(next);
       this.#team.slowPeers.add(next);
       this.#forward(forwarding, others);
@@ -143,6 +151,7 @@ export class PutRouter {
       stopWaiting();
       const answer = reply?.kind === 'forward-put-reply' ? reply : undefined;
       ended(answer?.outcome === 'written');
+      dequeued?.(reply !== undefined);
       forwarding.isRefused ||= answer !== undefined && isRefusal(answer);
       // One primary's refusal or full disk does not rule out the others. With `w=any`, this member is the last resort.
       const hasAlternative = others.length > 0 || w === 'any';
@@ -158,18 +167,23 @@ export class PutRouter {
 
   /** Calls `giveUp` when the primary's time is over. Returns a function that cancels the wait. */
   #awaitPrimary(
-    { request, startedMs }: Forwarding,
+    forwarding: Forwarding,
     primary: MemberId,
     { shareMs, alternatives }: { readonly shareMs: number; readonly alternatives: readonly MemberId[] },
     giveUp: () => void,
   ): () => void {
     const kernel = this.#kernel;
+    const { request, startedMs } = forwarding;
     const sentMs = kernel.now.nowMs;
     const timedOut = (): void => {
       const isLarge = (request.value?.length ?? 0) >= LARGE_VALUE_BYTES;
       const prefersOther =
         request.ref.bucket !== PARTS_BUCKET && alternatives.some((member) => !this.#team.slowPeers.has(member));
-      const moreMs = prefersOther ? 0 : extensionMs(kernel, { request, startedMs, isLarge }, [primary]);
+      const transferMs = prefersOther ? 0 : extensionMs(kernel, { request, startedMs, isLarge }, [primary]);
+      const queuedMs = transferMs > 0 ? 0 : backlogExtensionMs(kernel, this.#team, { request, startedMs, sentMs });
+      const spareMs = Math.max(0, kernel.config.requestTimeoutMaxMs - request.timeoutMs);
+      forwarding.extendedMs = Math.min(spareMs, forwarding.extendedMs + queuedMs);
+      const moreMs = transferMs + queuedMs;
       if (moreMs > 0) timer = kernel.after(moreMs, timedOut);
       else giveUp();
     };

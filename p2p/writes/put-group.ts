@@ -24,6 +24,7 @@ import type { DotAllocator } from './dot-allocator.ts';
 import type { PutCoordinator } from './put-coordinator.ts';
 import type { PutRequest } from './put-request.ts';
 import { awaitedPeers, createPut, forkPut, type Put, type PutProgress } from './put.ts';
+import { addToBacklog } from './queued-writes.ts';
 import { decideWrite, writtenOutcome } from './write-decision.ts';
 import { evidenceOf } from './write-evidence.ts';
 
@@ -184,17 +185,28 @@ export class PutGroup implements GroupWrite<GroupedPut> {
       if (set.state === 'open' && set.written.length === 0) this.#finish(set);
       if (set.state !== 'open') continue;
       for (const peer of awaitedPeers(set.shared, team.self)) {
-        set.shared.isSent = true;
+        set.shared.sentMs = kernel.now.nowMs;
         if (setsByPeer.get(peer)?.push(set) === undefined) setsByPeer.set(peer, [set]);
       }
     }
     const { bucket } = this.#first.ref;
     for (const [peer, sets] of setsByPeer) {
       const copies: { key: string; object: Uint8Array }[] = [];
+      let batched: PutRequest | undefined;
+      let bytes = 0;
       for (const { written } of sets)
-        for (const { put, changed } of written) copies.push({ key: put.ref.key, object: changed.bytes });
+        for (const { request, changed } of written) {
+          copies.push({ key: request.ref.key, object: changed.bytes });
+          bytes += request.ref.key.length + changed.bytes.length;
+          if (request.batchBytes !== undefined) batched = request;
+        }
+      const ended = batched && addToBacklog(team, batched, peer, bytes);
+      const onReply = (reply: ReplyMessage | undefined): void => {
+        ended?.(reply !== undefined);
+        this.#onReply(peer, sets, reply);
+      };
       const message = { kind: 'replicate-group', bucket, copies, readEpoch: fencing.epoch.readEpoch } as const;
-      this.#requestIds.push(kernel.request(peer, 'quorum', message, (reply) => this.#onReply(peer, sets, reply)));
+      this.#requestIds.push(kernel.request(peer, 'quorum', message, onReply));
     }
     this.#stopIfEnded();
   }
@@ -271,8 +283,7 @@ export class PutGroup implements GroupWrite<GroupedPut> {
   /** Hands the sets' puts to `PutCoordinator`. The group still passes on its commit's result and its peers' replies. */
   #split(sets: Iterable<OwnerSet>): void {
     const { kernel, puts } = this.#parts;
-    const forgetRequests = (): void => this.#requestIds.forEach((id) => kernel.forget(id));
-    if (!this.#hasSplit) kernel.after(Math.max(0, this.#deadlineMs - kernel.now.nowMs), forgetRequests);
+    if (!this.#hasSplit) kernel.after(Math.max(0, this.#deadlineMs - kernel.now.nowMs), () => this.#forgetRequests());
     this.#hasSplit = true;
     for (const set of sets) {
       if (set.state !== 'open') continue;
@@ -283,6 +294,14 @@ export class PutGroup implements GroupWrite<GroupedPut> {
           puts.resume(Object.assign(single, { applied, changed, confirmation, readEpoch })),
         );
     }
+  }
+
+  /** The replies are needed until the last put ends, which may be after the group's deadline. */
+  #forgetRequests(): void {
+    const { kernel } = this.#parts;
+    const isAwaited = this.keys.some(({ single }) => single?.replication === 'running');
+    if (isAwaited) kernel.after(kernel.config.hedgeAfterMs, () => this.#forgetRequests());
+    else for (const id of this.#requestIds) kernel.forget(id);
   }
 
   /** Gives the put its own state and timeout, unless it has them, and runs `work` as part of its request. */

@@ -37,8 +37,8 @@ export interface PutRequest {
   readonly imported: Imported | undefined;
   /** Whether to notify local clients of copies that are acknowledged late. */
   readonly isLocal: boolean;
-  /** The write is a key of a batch on this member. */
-  readonly isBatched?: boolean;
+  /** Set if the write is a key of a batch on this member, to the bytes of that batch's puts. */
+  readonly batchBytes?: number | undefined;
   /** Another member forwarded the write. */
   readonly isForwarded?: true;
   readonly respond: (outcome: WriteOutcome | Refusal) => void;

@@ -52,8 +52,8 @@ export interface Put extends PutProgress, Retryable {
   isLarge: boolean;
   /** Whether the large value has left the bulk lane for the quorum lane. */
   isOvertaking: boolean;
-  /** Whether any peer was sent a copy. */
-  isSent: boolean;
+  /** When a peer was last sent a copy, if any was. */
+  sentMs: number | undefined;
   isRefused: boolean;
   /** Set in a retry, which must remain the same write. */
   readonly firstAttempt: Put | undefined;
@@ -65,7 +65,7 @@ export interface Put extends PutProgress, Retryable {
   /** Tracks the other machines known to have the write. */
   confirmation: Confirmation | undefined;
 
-  /** When the put times out. `large-writes.ts` may extend it. */
+  /** When the put times out. `large-writes.ts` and `queued-writes.ts` may extend it. */
   deadlineMs: number;
   readonly requestIds: number[];
   readonly timers: ReturnType<Kernel['after']>[];
@@ -87,7 +87,7 @@ export function createPut(team: TeamState, request: PutRequest, nowMs: number, f
     readEpoch: 0,
     isLarge: false,
     isOvertaking: false,
-    isSent: false,
+    sentMs: undefined,
     isRefused: false,
     attempt: firstAttempt === undefined ? 'first' : 'retry',
     firstAttempt,

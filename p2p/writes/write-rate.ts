@@ -10,7 +10,7 @@ const LIFETIME_MS = 10_000;
 export class WriteRate {
   readonly #kernel: Kernel;
   #bytesPerMs = 0;
-  #measuredMs = 0;
+  #measuredMs = Number.NEGATIVE_INFINITY;
 
   constructor(kernel: Kernel) {
     this.#kernel = kernel;
@@ -21,11 +21,14 @@ export class WriteRate {
     this.#bytesPerMs = bytes / Math.max(1, this.#measuredMs - startedMs);
   }
 
+  /** The bytes that would be written in that time. `undefined` if the rate is unknown. */
+  bytesWithin(durationMs: number): number | undefined {
+    return this.#kernel.now.nowMs - this.#measuredMs > LIFETIME_MS ? undefined : this.#bytesPerMs * durationMs;
+  }
+
   /** The bytes that would be written before the hedge delay, and long before the timeout. 0 if the rate is unknown. */
   bytesWellWithin(timeoutMs: number): number {
-    const { config, now } = this.#kernel;
-    if (now.nowMs - this.#measuredMs > LIFETIME_MS) return 0;
-    return this.#bytesPerMs * Math.min(config.hedgeAfterMs, timeoutMs * SHARE_OF_TIMEOUT);
+    return this.bytesWithin(Math.min(this.#kernel.config.hedgeAfterMs, timeoutMs * SHARE_OF_TIMEOUT)) ?? 0;
   }
 }
 

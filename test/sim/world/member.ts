@@ -65,6 +65,8 @@ const SLACK_MS = 50;
 /** Time to archive a store and open an empty one. */
 const SET_ASIDE_MS = 20;
 const DEFAULT_TIMEOUT_MS = 5_000;
+/** How long a put without its own timeout may wait behind its member's batches (SC-205). */
+const QUEUED_MS_MAX = 30_000;
 
 export class SimMember {
   readonly name: string;
@@ -97,6 +99,7 @@ export class SimMember {
   #isRetired = false;
   #frozenSinceMs: number | undefined;
   #thawedMs = 0;
+  #queuedUntilMs = Number.NEGATIVE_INFINITY;
   /** Time that the monotonic clock missed while the machine was suspended. */
   #lagMs = 0;
 
@@ -167,6 +170,7 @@ export class SimMember {
     node.core.kernel.isWatched = true;
     this.#init.tamper.node?.(node);
     this.#watchForgetting(node);
+    this.#watchBacklog(node);
     this.#perform(node.start(this.now()));
     this.#init.started?.();
   }
@@ -294,12 +298,21 @@ export class SimMember {
     };
   }
 
+  #watchBacklog({ core: { team } }: Node): void {
+    const waitMs = team.backlog.waitMs.bind(team.backlog);
+    team.backlog.waitMs = (...given) => {
+      const ms = waitMs(...given);
+      if (ms > 0) this.#queuedUntilMs = Math.max(this.#queuedUntilMs, this.#init.queue.nowMs + ms);
+      return ms;
+    };
+  }
+
   #admit({ command, answer }: Request): Event {
     this.#token += 1;
     const token = this.#token;
     if (command.kind !== 'batch') {
       this.#answers.set(token, answer);
-      this.#expect(token, command.kind, () => timeoutOf(command));
+      this.#expect(token, command, () => timeoutOf(command));
       return { kind: 'client', token, command };
     }
     const slots = command.commands.map((one) => Math.ceil(timeoutOf(one) / DEFAULT_TIMEOUT_MS));
@@ -313,7 +326,7 @@ export class SimMember {
     // A key's timeout begins when the key starts, which may be after all keys of the batches that overlap with its own.
     const rounds = (): number =>
       Math.ceil((this.#batchKeys.sent - before) / this.#init.nodeInit.config.batchKeysAtOnce);
-    this.#expect(token, command.kind, () => (rounds() + Math.max(1, ...slots) - 1) * DEFAULT_TIMEOUT_MS);
+    this.#expect(token, command, () => (rounds() + Math.max(1, ...slots) - 1) * DEFAULT_TIMEOUT_MS);
     return { kind: 'client', token, command };
   }
 
@@ -325,16 +338,24 @@ export class SimMember {
     return Math.ceil(this.#init.nodeInit.config.batchKeysAtOnce / FULL_READS_PER_PEER);
   }
 
-  /** Requires a reply within the limit. For a frozen machine, the limit restarts when it thaws. */
-  #expect(token: number, kind: string, limit: () => number): void {
+  /**
+   * Requires a reply within the limit. For a frozen machine, the limit restarts when it thaws. For a put with the
+   * default timeout, it restarts when the backlog of its member's batches ends.
+   */
+  #expect(token: number, command: Request['command'], limit: () => number): void {
+    const keys = command.kind === 'batch' ? command.commands : [command];
+    const mayQueue = keys.some((one) => one.kind === 'put' && one.timeoutMs === undefined);
+    const { requestTimeoutMaxMs } = this.#init.nodeInit.config;
+    const queuedMsMax = mayQueue ? Math.min(QUEUED_MS_MAX, requestTimeoutMaxMs - DEFAULT_TIMEOUT_MS) : 0;
     const sentMs = this.#init.queue.nowMs;
     const look = (): void => {
       if (!this.#answers.has(token)) return;
-      const waitedMs = this.#init.queue.nowMs - Math.max(sentMs, this.#thawedMs);
+      const dequeuedMs = Math.min(this.#queuedUntilMs, sentMs + (queuedMsMax * limit()) / DEFAULT_TIMEOUT_MS);
+      const waitedMs = this.#init.queue.nowMs - Math.max(sentMs, this.#thawedMs, dequeuedMs);
       demand(
         this.isFrozen || waitedMs < limit() + SLACK_MS - 1,
         'replies',
-        () => `${this.name} left ${kind} without an answer for ${limit()} ms`,
+        () => `${this.name} left ${command.kind} without an answer for ${limit()} ms`,
       );
       this.#later(limit() + SLACK_MS - (this.isFrozen ? 0 : waitedMs), look);
     };
