@@ -20,7 +20,7 @@ export const CHANGE_SLICE_ROWS = 1_000;
 const TYPES: readonly ChangeType[] = ['put', 'delete', 'conflict', 'resolved', 'dropped'];
 const TYPE_AT = CURSOR_NONCE_BYTES + 8;
 
-export type LogRows = Pick<Database, 'ready' | 'get' | 'walk' | 'walkStored'>;
+export type LogRows = Pick<Database, 'ready' | 'get' | 'isKnownEmpty' | 'walk' | 'walkStored'>;
 
 export interface LogState {
   /** The identity's `logEpoch` when the log was started. */
@@ -146,10 +146,13 @@ export class LogDraft {
 
   async #erase(id: string, onlyIfDropped: boolean): Promise<void> {
     const sequences: number[] = [];
-    await this.#rows.walk(keyChangesRange(id), CHANGE_SLICE_ROWS, (key) => {
-      sequences.push(sequenceOf(key));
-      return true;
-    });
+    const range = keyChangesRange(id);
+    // After a trim, each key's walk would pass the deletion markers of all later keys.
+    if (!(await this.#rows.isKnownEmpty(range)))
+      await this.#rows.walk(range, CHANGE_SLICE_ROWS, (key) => {
+        sequences.push(sequenceOf(key));
+        return true;
+      });
     for (const [sequence, row] of this.#pending) if (row?.key && idOf(row) === id) sequences.push(sequence);
     const last = sequences.at(-1);
     if (last === undefined || (onlyIfDropped && (this.#get(last)?.type ?? 'dropped') !== 'dropped')) return;

@@ -9,6 +9,7 @@ export function memoryChangeLog(saved: Map<string, Buffer>, bootNonce: string, w
   const rows: LogRows = {
     ready: () => Promise.resolve(),
     get: (key) => saved.get(key.toString('hex')),
+    isKnownEmpty: () => Promise.resolve(false),
     async walk({ gte, lt }, _chunkRows, visit) {
       const [from, to] = [gte.toString('hex'), lt.toString('hex')];
       for (const key of [...saved.keys()].filter((one) => one >= from && one < to).sort())

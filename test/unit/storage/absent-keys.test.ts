@@ -30,10 +30,11 @@ async function openDamaged(damage: (dir: string) => unknown): Promise<{ store: S
   return { store: await openStore({ dir, seeksFromKeys: 0, purgeFreeBytes: 0 }), dir };
 }
 
-/** Asks for each key alone, so that the error of one seek does not cover for the others. */
+/** Also asks for each key alone, so that the error of one seek does not cover for the others. */
 async function assertNoneAbsent(store: Store, what: string): Promise<void> {
+  const inBatch = await store.findAbsent(REFS);
   for (const ref of REFS) {
-    if ((await store.findAbsent([ref])).size === 0) continue;
+    if ((await store.findAbsent([ref])).size === 0 && !inBatch.has(ref.id)) continue;
     // A key that has lost both of its rows cannot be told from a new one.
     assert.equal(await store.read(ref).catch(() => 'damaged'), undefined, `${ref.key} looks new after ${what}`);
   }

@@ -56,6 +56,19 @@ describe('the change log on disk', () => {
     assert.deepEqual([await logRows(), await level.get(stored(STATE_KEY))], [0, undefined]);
   });
 
+  it('ST-190 drops that follow a trim share their seeks over its deleted rows', async (t) => {
+    const keys = Array.from({ length: 1_000 }, (_, at) => `key-${1_000 + at}`);
+    await cursorNow(store);
+    await store.commit(keys.map(remove));
+    await store.changes.trim(0, 1);
+    const iterator = t.mock.method(level, 'iterator');
+    await store.commit(keys.map((key) => drop(key)));
+    assert.ok(iterator.mock.callCount() < keys.length / 2, `${iterator.mock.callCount()} seeks`);
+    await store.commit([remove('key-1500')]);
+    await store.commit([drop('key-1500')]);
+    assert.equal(await hasText('key-1500'), false);
+  });
+
   it('ST-171 refuses a cursor whose number a rolled back disk has used again', async () => {
     const start = await cursorNow(store);
     const state = (await level.get(stored(STATE_KEY)))!;
