@@ -115,18 +115,11 @@ export class Emptyings {
         .filter(({ live }) => live === 0)
         .map(({ key, writtenAt }) => [key.slice(TRASH_MARKER_PREFIX.length), writtenAt]),
     );
-    // A team that has never emptied its Trash needs no index of live keys at its start.
-    const rows = markers.length === 0 ? [] : await this.#records.listLive(HEARD);
-    const confirmations = rows.map(({ key }) => {
-      const [, id = '', member = ''] = key.split('/');
-      return { key, id, member };
-    });
     const open: Open[] = [];
     for (const { key } of markers.filter(({ live }) => live > 0)) {
       const id = key.slice(TRASH_MARKER_PREFIX.length);
       const marker = received.all.get(id) ?? (await this.#receive(TRASH_MARKER_PREFIX, id));
-      const heard = new Set(confirmations.filter((one) => one.id === id).map(({ member }) => member));
-      if (marker !== undefined) open.push({ id, marker, heard });
+      if (marker !== undefined) open.push({ id, marker, heard: await this.#confirmersOf(id) });
     }
     this.#open = open;
     this.#publish();
@@ -137,10 +130,18 @@ export class Emptyings {
     if (isReader(engine)) return this.#forgetAll();
     const isConfirmed = await this.#confirm(open.filter(({ heard }) => !heard.has(self)));
     if (!this.#isFinisher()) return isConfirmed;
-    for (const { key, id } of confirmations) if (ended.has(id)) await this.#records.write(key, undefined);
+    // A team that has never emptied its Trash needs no index of live keys at its start.
+    for (const { key } of ended.size === 0 ? [] : await this.#records.listLive(HEARD))
+      if (ended.has(key.split('/')[1] ?? '')) await this.#records.write(key, undefined);
     for (const [id, marker] of received.all) if (ended.has(id)) this.#eraseLateCopies(id, marker);
     if (this.#ready().length > 0) this.#finishing.add();
     return isConfirmed;
+  }
+
+  /** Deleted confirmations count, because their deletion may arrive before the marker's. */
+  async #confirmersOf(id: string): Promise<ReadonlySet<MemberId>> {
+    const prefix = `${HEARD}${id}/`;
+    return new Set((await this.#records.list(prefix)).map(({ key }) => key.slice(prefix.length)));
   }
 
   /** Receives the markers that were finished without this reader. Returns the ids of all finished markers. */
