@@ -21,13 +21,14 @@ import {
 import { t } from '../../shared/messages/errors.ts';
 import { parseRecordId } from '../../shared/record-id.ts';
 import type { People } from '../people/people.ts';
+import type { CommentTimes } from './comment-times.ts';
 import { commentTime as at } from './format.ts';
 import { readThread } from './threads.ts';
 import { addComment, deleteComment, editComment, restoreComment, setThreadState } from './writes.ts';
 
 export interface CommentsHost extends EngineHost {
   readonly memberId: string;
-  readonly session: { readonly people: Pick<People, 'actor'> };
+  readonly session: { readonly people: Pick<People, 'actor'>; readonly commentTimes: CommentTimes };
 }
 
 /** The concurrent edits that a request may name. Each adds a text and its mentions. */
@@ -73,8 +74,11 @@ export const COMMENT_CALLS = defineCalls<CommentsHost>()({
     http: { method: 'GET', path: THREAD, summary: 'List the comments on a record' },
     phone: true,
     // Every window calls this after each event `comments`. A list of ids that arrives late causes another event.
-    handle: async (host, name) =>
-      markedIfRemoved(engineOf(host), await readThread(engineOf(host), name, { policy: 'local-miss' })),
+    async handle(host, name) {
+      const thread = await readThread(engineOf(host), name, { policy: 'local-miss' });
+      host.session.commentTimes.note(thread.comments);
+      return markedIfRemoved(engineOf(host), thread);
+    },
   },
   addComment: {
     needs: 'editor',
@@ -100,7 +104,7 @@ export const COMMENT_CALLS = defineCalls<CommentsHost>()({
         throw new ApiError('BAD_REQUEST', 'quote: is required with quotePrefix or quoteSuffix');
       if (params.quoteOverlap !== undefined && (params.quotePrefix ?? params.quoteSuffix) === undefined)
         throw new ApiError('BAD_REQUEST', 'quoteOverlap: requires quotePrefix or quoteSuffix');
-      return addComment(engineOf(host), params, authorOf(host, phone));
+      return addComment(engineOf(host), params, authorOf(host, phone), host.session.commentTimes);
     },
   },
   editComment: {

@@ -40,6 +40,22 @@ export async function readThreads(engine: KeyEngine, records: readonly string[])
   return new Threads(byId);
 }
 
+/** Reads only a comment, the first comment of its thread, the links between them, and the thread's state. */
+export async function readPathToFirst(engine: KeyEngine, records: readonly string[], id: string): Promise<Threads> {
+  const byId = new Map<string, readonly StoredComment[]>();
+  const read = async (part: string): Promise<readonly StoredComment[]> => {
+    const copies = await readCommentCopies(engine, records, part, 'local-unfetched');
+    if (copies.length > 0) byId.set(part, copies);
+    return copies;
+  };
+  const path = new Set([id]);
+  // The loop also visits the ids that it adds, each once.
+  for (const step of path) path.add(decodeLink(valuesOf(await read(linkId(step)))) ?? step);
+  const first = [...path].at(-1) ?? id;
+  await Promise.all([...new Set([id, first]), stateId(first)].map(read));
+  return new Threads(byId);
+}
+
 export class Threads {
   /** Oldest first. */
   readonly comments: readonly ThreadComment[];

@@ -20,11 +20,17 @@ import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { StoredText } from '../../shared/quotes/stored-text.ts';
 import { Ids } from '../ids/ids.ts';
+import type { CommentTimes } from './comment-times.ts';
 import { commentKey, encodeComment, commentTextsOf, withOtherTexts } from './format.ts';
 import { encodeLink, encodeState, linkId, stateId } from './thread-format.ts';
-import { commentOf, readCommentCopies, readThreads, type StoredComment } from './threads.ts';
+import { commentOf, readCommentCopies, readPathToFirst, readThreads, type StoredComment } from './threads.ts';
 
-export function addComment(engine: KeyEngine, params: NewComment, by: string): Promise<ThreadComment> {
+export function addComment(
+  engine: KeyEngine,
+  params: NewComment,
+  by: string,
+  times: CommentTimes,
+): Promise<ThreadComment> {
   const { bucket, key, writeId = randomUUID(), mentions = [], origin: expected, replyTo, ...written } = params;
   const name = { bucket, key };
   return engine.keyOrder.run({ bucket: COMMENTS_BUCKET, key: writeId }, async () => {
@@ -35,27 +41,49 @@ export function addComment(engine: KeyEngine, params: NewComment, by: string): P
     const commentIds = origins.map((origin) =>
       createHash('sha256').update(`${origin} ${writeId} ${written.text}`).digest('hex').slice(0, 32),
     );
-    const threads = await readThreads(engine, records);
     for (const id of commentIds) {
       const copies = await readCommentCopies(engine, records, id, 'local-unfetched');
-      const listed = threads.comments.find((comment) => comment.id === id);
-      if (copies.length > 0) return listed ?? commentOf(copies) ?? notFound('noSuchComment');
+      if (copies.length > 0)
+        return (await readAsListed(engine, records, id)) ?? commentOf(copies) ?? notFound('noSuchComment');
     }
-    // The comment may have been deleted while the reply was typed.
-    if (replyTo !== undefined && threads.threadOf(replyTo).length === 0)
-      if ((await readCommentCopies(engine, records, replyTo, 'local-unfetched')).length === 0)
-        notFound('noSuchComment');
+    const answered = replyTo === undefined ? undefined : await readAnswered(engine, records, replyTo);
+    times.note(answered?.comments ?? []);
     const [id = ''] = commentIds;
     const record = records[0] ?? (await ids.findOrIssueId(name)) ?? notFound('noRecordToComment');
-    const at = timeAfter(engine, threads.comments.at(-1)?.at);
+    const at = timeAfter(engine, times.latestOf([record, ...records]));
     const comment = { record, id, ...written, ...(await storedContextOf(engine, params)), by, at, mentions };
     await ids.pin(record, name);
-    const link = replyTo === undefined ? undefined : threads.firstOf(replyTo);
+    const link = answered?.first;
     // A link without its comment shows nothing, so it is written first.
     if (link !== undefined) await storeUnder(engine, [record], linkId(id), encodeLink(link));
     await store(engine, [{ name: comment }], encodeComment(comment));
+    times.note([comment]);
     return { ...comment, ...(link !== undefined && { replyTo: link }) };
   });
+}
+
+/** Only a resolved thread needs its other replies, because any of them may have reopened it. */
+async function readAsListed(
+  engine: KeyEngine,
+  records: readonly string[],
+  id: string,
+): Promise<ThreadComment | undefined> {
+  const path = await readPathToFirst(engine, records, id);
+  const { comments } = path.comments.some(({ resolved }) => resolved) ? await readThreads(engine, records) : path;
+  return comments.find((comment) => comment.id === id);
+}
+
+/** Finds the thread that a reply joins. `comments` has the answered and the first comment, unless they are deleted. */
+async function readAnswered(
+  engine: KeyEngine,
+  records: readonly string[],
+  id: string,
+): Promise<{ readonly first: string; readonly comments: readonly RecordComment[] }> {
+  const path = await readPathToFirst(engine, records, id);
+  // The comment may have been deleted while the reply was typed. Once that deletion is collected, only replies name it.
+  if (path.comments.length === 0 && (await readCommentCopies(engine, records, id, 'local-unfetched')).length === 0)
+    if ((await readThreads(engine, records)).threadOf(id).length === 0) notFound('noSuchComment');
+  return { first: path.firstOf(id), comments: path.comments };
 }
 
 /** The context of a quote that comes without one. A record in conflict gives none, nor does one that is unreachable. */
@@ -111,7 +139,9 @@ export async function setThreadState(
   by: string | undefined,
 ): Promise<ThreadStatus> {
   const records = await idsOfRecord(engine, record);
-  const threads = await readThreads(engine, records);
+  // Only a resolution lists the replies, which nothing but their own links leads to.
+  const path = by === undefined ? await readPathToFirst(engine, records, id) : undefined;
+  const threads = path?.comments.length ? path : await readThreads(engine, records);
   const [first, thread] = [threads.firstOf(id), threads.threadOf(id)];
   const [oldest = notFound('noSuchComment')] = thread;
   const replies = thread.flatMap((comment) => (comment.id === first ? [] : comment.id));

@@ -97,10 +97,12 @@ async function finishedDeletions(records: TrashRecords): Promise<Deletions> {
 }
 
 async function eraseIfEmptied({ engine, store }: EraserInit, id: string, emptied: Deletions): Promise<Progress> {
-  const rows = await storedRows(store, COMMENTS_BUCKET, `${id}/`, { liveOnly: true });
+  // This runs after each new comment, so the others are listed only once the record is known to be emptied.
+  const thread = { bucket: COMMENTS_BUCKET, prefix: `${id}/`, after: undefined, conflictsOnly: false, liveOnly: true };
+  const [first] = await store.list({ ...thread, limit: 1 });
   const registry = new Registry(engine);
   const { ports } = registry;
-  const sighting = rows.length === 0 ? undefined : await registry.read(id);
+  const sighting = first === undefined ? undefined : await registry.read(id);
   if (sighting === undefined) return 'done';
   const found = await locate(ports, sighting);
   if (found.state === 'live' || found.state === 'unknown') return 'done';
@@ -120,6 +122,7 @@ async function eraseIfEmptied({ engine, store }: EraserInit, id: string, emptied
     if (own === undefined || origins.some((origin) => origin === undefined || origin === own)) return 'done';
   }
   // Reading the comments first keeps those that a concurrent restore writes.
+  const rows = await storedRows(store, thread.bucket, thread.prefix, { liveOnly: true });
   const comments = await mapLimit(rows, 1, async ({ key }) => ({
     key,
     context: (await ports.read({ bucket: COMMENTS_BUCKET, key })).context,

@@ -5,6 +5,7 @@ import type { TableSchema } from '../../contract/index.ts';
 import { Feed } from '../../data/changes/feed.ts';
 import { readLocalSchema } from '../../data/columns/schemas.ts';
 import { SCHEMAS } from '../../data/columns/schema-registers.ts';
+import { CommentTimes } from '../../data/comments/comment-times.ts';
 import { reportComments } from '../../data/comments/events.ts';
 import { Counts } from '../../data/counts/counts.ts';
 import { storeSidesForMove } from '../../data/disputes/dispute.ts';
@@ -111,6 +112,7 @@ export interface TeamSession extends OpenTeam {
   readonly mirrors: Mirrors;
   readonly presence: Presence;
   readonly counts: Counts;
+  readonly commentTimes: CommentTimes;
   readonly inbox: Inbox;
   readonly reminders: Reminders;
   readonly emptyings: Emptyings;
@@ -285,11 +287,12 @@ function startBackgroundWork(scope: Scope, parts: WithJobs) {
   const { indexQueries, newFollower } = parts;
   const reminders = startReminders(scope, { engine, indexQueries, newFollower, store, search, moves, people });
   const inbox = new Inbox(scope, { engine, indexQueries, newFollower, store, search, people, self });
+  const commentTimes = new CommentTimes(scope, engine);
   const emptyings = new Emptyings(scope, { engine, store, received, self, free: (ids) => collector.free(ids) });
   eraseEmptiedComments(scope, { engine, store, self });
   purgeEmptiedText(scope, { received, store, search });
   startExpiry(scope, expiry);
-  return { mirrors, presence, collector, counts, reminders, inbox, emptyings };
+  return { mirrors, presence, collector, counts, reminders, inbox, commentTimes, emptyings };
 }
 
 /**
