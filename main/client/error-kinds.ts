@@ -58,6 +58,12 @@ export function isUnsent({ code, cause }: RingleafError): boolean {
   return code === 'OVERLOADED' || isNotListening(cause);
 }
 
+/** Like `isUnsent`, for any error. */
+export function isUnstored(error: unknown): boolean {
+  if (!(error instanceof RingleafError)) return false;
+  return isUnsent(error) || error.details.unfit !== undefined || (error.status ?? 500) < 500;
+}
+
 /** Returns an error that fails one key of a batch, and throws any other. */
 export function keyFailure(error: unknown): RingleafError {
   if (error instanceof RingleafError) return error;

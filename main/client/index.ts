@@ -12,6 +12,7 @@ import { Keys, type Transport } from './keys.ts';
 import { KnownKeys } from './known-keys.ts';
 import { streamConflicts } from './list.ts';
 import { optionsOf } from './options.ts';
+import { Owners } from './owners.ts';
 import { tokensOf } from './tokens.ts';
 import { Turns } from './turns.ts';
 import type { BucketOptions, ConnectOptions, StoreClient, WarningOptions } from './types.ts';
@@ -32,7 +33,8 @@ export async function connect(given?: ConnectOptions): Promise<StoreClient> {
     throw error;
   }
   const route = { connection, joiner: new Joiner(connection) };
-  const transport = { ...route, reads: new HedgedReads(route), order: new ClientKeyOrder() };
+  const owners = new Owners(connection);
+  const transport = { ...route, owners, reads: new HedgedReads(route, owners), order: new ClientKeyOrder() };
   const client = {
     ...clientOf(transport, new Turns(), new KnownKeys(), { onWarning: options.onWarning }),
     [Symbol.asyncDispose]: async () => connection.close(),

@@ -76,6 +76,7 @@ export function probesOf(sample: Sample): Readonly<Record<string, readonly Probe
     buckets: [{ path: '/v1/buckets', shows: /solo/ }],
     teamId: [{ path: '/v1/team-id', shows: /"teamId":"\w/ }],
     getBucket: [{ path: '/v1/buckets/folder', shows: /"n":"all"/ }],
+    bucketPlacement: [{ path: '/v1/buckets/folder/placement', shows: /"owned":\[\d/ }],
     teamTitle: [{ path: '/v1/team/title', shows: /Joinery/ }],
     folderTitle: [{ path: `${STOCK}/title`, shows: /Tools/ }],
     folderTitles: [{ path: '/v1/folder-titles', shows: /Tools/ }],

@@ -102,6 +102,8 @@ export interface RecordCalls {
   /** Answers without the disk or other members, so a client can tell a hung member from a slow request. */
   teamId: (params: Record<string, never>) => { readonly teamId: string };
   getBucket: (params: { readonly bucket: string }) => BucketInfo;
+  /** Tells a client which keys to send to this member. */
+  bucketPlacement: (params: { readonly bucket: string }) => BucketPlacement;
   setBucket: (params: { readonly bucket: string } & Partial<Omit<BucketInfo, 'bucket'>>) => BucketInfo;
   /** Call before a window's first write to a bucket. A new bucket gets a copy on every device and automatic merging. */
   beginBucket: (params: { readonly bucket: string }) => BucketInfo;
@@ -540,6 +542,17 @@ export interface BucketInfo {
   readonly merging: 'auto' | 'people';
   /** If false, the bucket is not indexed: search, tags, titles, backlinks, reminders and double bookings omit it. */
   readonly search: boolean;
+}
+
+export interface BucketPlacement extends Pick<BucketInfo, 'n' | 'r' | 'w' | 'sloppy' | 'resolution'> {
+  /** Changes with the ring and with these settings. The header `X-Placement` has the current one. */
+  readonly version: string;
+  /** The team's number of partitions. */
+  readonly partitions: number;
+  /** The partitions in which this member owns the bucket's keys. */
+  readonly owned: readonly number[];
+  /** False if the request's token may only read. */
+  readonly canWrite: boolean;
 }
 
 export interface Unindexed {
