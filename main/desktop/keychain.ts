@@ -12,8 +12,8 @@ export interface AsyncEncryption {
   decryptStringAsync(sealed: Buffer): Promise<{ readonly result: string }>;
 }
 
-/** Electron 33 has only these calls. Electron 45 deprecates them. */
-interface SyncEncryption {
+/** Electron 33 has only these calls. Electron 46 lacks them. */
+export interface SyncEncryption {
   isEncryptionAvailable(): boolean;
   encryptString(text: string): Buffer;
   decryptString(sealed: Buffer): string;

@@ -58,7 +58,7 @@ export function serveBench(member: BenchMember): void {
   process.on('message', (call: BenchCall) => {
     void answer(call).then((result) => {
       process.send?.({ result });
-      if (call.kind === 'stop') process.disconnect();
+      if (call.kind === 'stop') process.disconnect?.();
     });
   });
   process.on('disconnect', () => process.exit(0));

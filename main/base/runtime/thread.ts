@@ -149,7 +149,7 @@ export function openThread<Api extends Handlers<Api>>(script: URL, options: Thre
 
 /** Answers the calls of `openThread`. An `ApiError` keeps its code and its phrase. */
 export function serveThread<Api extends Handlers<Api>>(handlers: Api): void {
-  const post = (reply: Reply, transfer?: ArrayBuffer[]): void => parentPort?.postMessage(reply, transfer);
+  const post = (reply: Reply, transfer: ArrayBuffer[] = []): void => parentPort?.postMessage(reply, transfer);
   const answer = async (id: number, name: keyof Api, args: never[]): Promise<void> => {
     const caller: Caller = { progress: (done) => post({ id, done }), transfer: [] };
     try {

@@ -30,7 +30,7 @@ import { PendingConnections } from './pending-connections.ts';
 import { relayOf } from '../relay/circuit-addresses.ts';
 import { SendBudget } from '../framing/send-budget.ts';
 import { SendWindow } from '../framing/send-window.ts';
-import { limitWindow, pingOf } from '../tuning/lazy-yamux.ts';
+import { limitWindow, pingOf } from '../tuning/pinging-yamux.ts';
 import { TeamProof } from './team-proof.ts';
 
 export const LANE_PROTOCOLS: Readonly<Record<Lane, string>> = {

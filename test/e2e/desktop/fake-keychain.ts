@@ -1,4 +1,5 @@
 import type { SafeStorage } from 'electron';
+import type { SyncEncryption } from '../../../main/desktop/keychain.ts';
 
 declare global {
   /** The secrets passed to the fake keychain for encryption. */
@@ -22,7 +23,7 @@ export function installFakeKeychain({ safeStorage }: { readonly safeStorage: obj
     return reversed(text);
   };
   // The type demands each call that a later Electron adds.
-  const fake: Omit<SafeStorage, 'setUsePlainTextEncryption'> = {
+  const fake: Omit<SafeStorage, 'setUsePlainTextEncryption'> & SyncEncryption = {
     getSelectedStorageBackend: () => 'gnome_libsecret',
     isEncryptionAvailable: () => true,
     encryptString,

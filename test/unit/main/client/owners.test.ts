@@ -22,7 +22,7 @@ const SETTINGS: Readonly<Record<string, object>> = {
   'read-only': { canWrite: false },
 };
 
-type Body = object & { readonly status?: number };
+type Body = Readonly<Record<string, unknown>> & { readonly status?: number };
 type Keyed = readonly { readonly key: string; readonly method?: string }[];
 
 function keysIn(partition: number, bucket = 'b'): string[] {
@@ -185,7 +185,7 @@ describe('a client with several members', () => {
     const { a, b, c, routed } = await setUp(t);
     const bucket = await routed();
     const [first, second] = keysIn(2) as [string, string];
-    b.refusal = c.refusal = { status: 403, code: 'FORBIDDEN' } as Body;
+    b.refusal = c.refusal = { status: 403, code: 'FORBIDDEN' };
     await bucket.put(first, 'v', BLIND);
     const { puts } = await bucket.batch({ puts: [{ key: second, value: 'v', ...BLIND }] });
     assert.deepEqual([puts[0]?.ok, a.writes, b.writes], [true, [first, second], [first]]);
@@ -209,8 +209,8 @@ describe('a client with several members', () => {
   test('reports an unknown outcome if the member in use refuses such a write', TIMEOUT, async (t) => {
     const { a, b, routed } = await setUp(t);
     const bucket = await routed();
-    b.refusal = { status: 503, code: 'QUORUM_UNREACHABLE' } as Body;
-    a.refusal = { status: 400, code: 'BAD_REQUEST' } as Body;
+    b.refusal = { status: 503, code: 'QUORUM_UNREACHABLE' };
+    a.refusal = { status: 400, code: 'BAD_REQUEST' };
     await assert.rejects(bucket.put(keysIn(1)[0]!, 'v', BLIND), { code: 'OUTCOME_UNKNOWN' });
   });
 

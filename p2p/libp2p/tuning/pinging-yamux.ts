@@ -1,12 +1,8 @@
 /**
- * Yamux that sends a window update only after half the window is used, as go-yamux does. Stock js-yamux answers every
- * data frame with an update, which makes up half of all frames. The sender always has at least half a window, so it
- * never stalls on a withheld update.
+ * Yamux that allows several pings at once, which stock yamux answers but does not send.
  *
- * It also allows several pings at once, which stock yamux answers but does not send.
- *
- * This patches `sendWindowUpdate` on each stream and `handlePingResponse` on the muxer, and leaves those of an
- * unexpected shape unchanged. Pinned: @libp2p/yamux 8.
+ * This patches `handlePingResponse` on the muxer, and leaves a muxer of an unexpected shape unchanged. Pinned:
+ * @libp2p/yamux 8.
  */
 import type { Stream, StreamMuxer } from '@libp2p/interface';
 import { yamux } from '@libp2p/yamux';
@@ -15,16 +11,13 @@ import type { Ping } from '../framing/send-window.ts';
 type YamuxInit = NonNullable<Parameters<typeof yamux>[0]>;
 type Yamux = ReturnType<typeof yamux>;
 
-/** `StreamState` of yamux 8: the states that carry no flag in their next frame. */
-const SYN_SENT = 1;
-const ESTABLISHED = 3;
 /** Our pings are numbered from this id up to twice as much. Keep-alive pings count from 0. */
 const PING_IDS = 2 ** 30;
 
 const pingByStream = new WeakMap<Stream, Ping>();
 
 /** A drop-in for `yamux(init)`. */
-export function lazyYamux(init: YamuxInit): Yamux {
+export function pingingYamux(init: YamuxInit): Yamux {
   const stock = yamux(init);
   return () => {
     const factory = stock();
@@ -53,13 +46,12 @@ interface StreamMaker {
 }
 
 function patchStreams(muxer: StreamMuxer): void {
-  if (!makesStreams(muxer)) return;
+  if (!makesStreams(muxer) || !sendsPings(muxer)) return;
   const make = muxer._newStream.bind(muxer);
-  const ping = sendsPings(muxer) ? patchPings(muxer) : undefined;
+  const ping = patchPings(muxer);
   muxer._newStream = (...args) => {
     const stream = make(...args);
-    if (hasWindow(stream)) updateByHalves(stream);
-    if (ping !== undefined) pingByStream.set(stream, ping);
+    pingByStream.set(stream, ping);
     return stream;
   };
 }
@@ -90,28 +82,6 @@ function sendsPings(muxer: object): muxer is Pinger {
   return ['sendPing', 'handlePingResponse'].every((name) => typeof Reflect.get(muxer, name) === 'function');
 }
 
-interface Windowed {
-  state: number;
-  recvWindow: number;
-  recvWindowCapacity: number;
-  sendWindowUpdate(): void;
-}
-
-function updateByHalves(stream: Windowed): void {
-  const update = stream.sendWindowUpdate.bind(stream);
-  stream.sendWindowUpdate = () => {
-    const isQuiet = stream.state === ESTABLISHED || stream.state === SYN_SENT;
-    if (isQuiet && stream.recvWindowCapacity > stream.recvWindow / 2) return;
-    update();
-  };
-}
-
 function makesStreams(muxer: StreamMuxer): muxer is StreamMuxer & StreamMaker {
   return '_newStream' in muxer && typeof muxer._newStream === 'function';
-}
-
-function hasWindow(stream: object): stream is Windowed {
-  const has = (name: keyof Windowed, type: string): boolean => typeof Reflect.get(stream, name) === type;
-  if (!has('state', 'number') || !has('sendWindowUpdate', 'function')) return false;
-  return has('recvWindow', 'number') && has('recvWindowCapacity', 'number');
 }
