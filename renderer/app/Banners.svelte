@@ -74,9 +74,11 @@
   <Banner tone="info" testid="asks-in">
     {#snippet icon()}<DoorOpen />{/snippet}
     <strong>{t('wantsToJoin', { person: writerText(writerOfMember(asking)) })}</strong>
-    {#snippet actions()}<Button data-testid="asks-in-look" onclick={() => app.router.go({ screen: 'team' })}>
+    {#snippet actions()}
+      <Button data-testid="asks-in-look" onclick={() => app.router.go({ screen: 'team' })}>
         {t('compareWords')}
-      </Button>{/snippet}
+      </Button>
+    {/snippet}
   </Banner>
 {/if}
 {#if app.status?.disk.readOnly}
@@ -85,14 +87,14 @@
   </Banner>
 {/if}
 {#if (app.status?.teamAccess.enabled === true || app.isReader) && !app.isRemoved}
-  {#await import('../status/access/ReaderBanner.svelte') then { default: ReaderBanner }}<ReaderBanner
-      {archive}
-    />{/await}
+  {#await import('../status/access/ReaderBanner.svelte') then { default: ReaderBanner }}
+    <ReaderBanner {archive} />
+  {/await}
 {/if}
 {#if keptCount > 0 && !app.isPhone}
-  {#await import('../exchange/transfer/kept/KeptBanner.svelte') then { default: KeptBanner }}<KeptBanner
-      count={keptCount}
-    />{/await}
+  {#await import('../exchange/transfer/kept/KeptBanner.svelte') then { default: KeptBanner }}
+    <KeptBanner count={keptCount} />
+  {/await}
 {/if}
 {#if app.status?.quarantine}
   <Banner tone="danger" testid="quarantine">{app.status.quarantine}</Banner>
@@ -105,12 +107,11 @@
         others: unsaved.length - 1,
       })}
     </strong>
-    {#snippet actions()}<Button
-        data-testid="left-drafts-open"
-        onclick={() => app.router.go({ screen: 'keys', ...firstUnsaved })}
-      >
+    {#snippet actions()}
+      <Button data-testid="left-drafts-open" onclick={() => app.router.go({ screen: 'keys', ...firstUnsaved })}>
         {t('openDraft')}
-      </Button>{/snippet}
+      </Button>
+    {/snippet}
   </Banner>
 {/if}
 {#if archive !== undefined && !app.isReader && !firstSync.isShown}
@@ -137,7 +138,9 @@
 {#each warnings as warning, index (index)}
   {const isAboutSpace = $derived(app.status?.disk.low?.includes(app.status.warnings[index] ?? ''))}
   {const isAboutBackups = $derived(app.status?.warnings[index] === visible(app.status?.backup?.warning ?? ''))}
-  {#if !isAboutBackups}<Banner tone="warn" testid="warning" {...isAboutSpace && { actions: openSpace }}>
+  {#if !isAboutBackups}
+    <Banner tone="warn" testid="warning" {...isAboutSpace && { actions: openSpace }}>
       {warning}
-    </Banner>{/if}
+    </Banner>
+  {/if}
 {/each}

@@ -24,9 +24,11 @@
         <Button variant="primary" data-testid="new-key" onclick={() => app.overlays.showNewKey('')}>
           {t('writeNote')}
         </Button>
-        {#if !app.isPhone}<Button data-testid="table-first" onclick={() => app.overlays.showNew()}>
+        {#if !app.isPhone}
+          <Button data-testid="table-first" onclick={() => app.overlays.showNew()}>
             {t('startTable')}
-          </Button>{/if}
+          </Button>
+        {/if}
       </div>
       {#if !app.isPhone}
         <div class="button-row">

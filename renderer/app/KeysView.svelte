@@ -82,7 +82,9 @@
       onRetry={() => void app.refreshBuckets()}
     />
   {:else}
-    <Later load={firstSteps}>{#snippet children(FirstSteps)}<FirstSteps />{/snippet}</Later>
+    <Later load={firstSteps}>
+      {#snippet children(FirstSteps)}<FirstSteps />{/snippet}
+    </Later>
   {/if}
 {:else}
   <div class="folder one-column">
@@ -99,12 +101,9 @@
         {#key shown}
           {#if isTable}
             <Later load={table}>
-              {#snippet children(TableView)}<TableView
-                  bucket={shown}
-                  openKey={entryKey}
-                  {folder}
-                  {deletion}
-                />{/snippet}
+              {#snippet children(TableView)}
+                <TableView bucket={shown} openKey={entryKey} {folder} {deletion} />
+              {/snippet}
             </Later>
           {:else}
             <KeyList bucket={shown} openKey={entryKey} {folder} {deletion} />
@@ -115,11 +114,9 @@
       {#if isNew}
         <NewPage noteFolders={app.buckets?.filter((name) => !tables.isTable(name)) ?? []} />
       {:else if shown !== undefined && entryKey !== undefined}
-        {#key app.moves.editorIdOf({ bucket: shown, key: entryKey })}<EditorPane
-            bucket={shown}
-            {entryKey}
-            {deletion}
-          />{/key}
+        {#key app.moves.editorIdOf({ bucket: shown, key: entryKey })}
+          <EditorPane bucket={shown} {entryKey} {deletion} />
+        {/key}
       {:else if !isTable}
         <div class="rest">
           <EmptyState title={t('nothingOpen')} text={t(app.isReader ? 'chooseToRead' : 'nothingOpenHint')}>

@@ -92,9 +92,11 @@
             {/if}
             <span class="label truncate">
               {item.label}
-              {#if item.line !== undefined}<span class="line small-print" data-testid="palette-line">
+              {#if item.line !== undefined}
+                <span class="line small-print" data-testid="palette-line">
                   {item.line}
-                </span>{/if}
+                </span>
+              {/if}
             </span>
             <span class="detail">{item.detail}</span>
           </div>

@@ -70,9 +70,11 @@
 
 {#snippet banners()}
   <Banners />
-  {#if !app.isPhone}{#await switcher().catch(() => null) then teams}{#if teams}<teams.default
-          onPage
-        />{/if}{/await}{/if}
+  {#if !app.isPhone}
+    {#await switcher().catch(() => null) then teams}
+      {#if teams}<teams.default onPage />{/if}
+    {/await}
+  {/if}
 {/snippet}
 
 {#if app.connection === 'refused'}
@@ -84,20 +86,26 @@
 {:else if app.status === null}
   <Starting />
 {:else if app.status.team === null}
-  <Later load={welcome}>{#snippet children(WelcomeView)}<WelcomeView {banners} />{/snippet}</Later>
+  <Later load={welcome}>
+    {#snippet children(WelcomeView)}<WelcomeView {banners} />{/snippet}
+  </Later>
 {:else if features.firstSync.isShown}
   <Later load={firstSync}>
     {#snippet children(FirstSyncView)}<FirstSyncView {banners} />{/snippet}
   </Later>
 {:else if app.people.isNewcomer}
-  <Later load={newcomer}>{#snippet children(NewcomerView)}<NewcomerView {banners} />{/snippet}</Later>
+  <Later load={newcomer}>
+    {#snippet children(NewcomerView)}<NewcomerView {banners} />{/snippet}
+  </Later>
 {:else}
   <Shell><Screen /></Shell>
 {/if}
 {#if app.status !== null && !app.isPhone && app.router.invite !== null}
   {const invite = $derived(app.router.invite)}
   <Later load={joinLink}>
-    {#snippet children(JoinLinkDialog)}{#key invite}<JoinLinkDialog {invite} />{/key}{/snippet}
+    {#snippet children(JoinLinkDialog)}
+      {#key invite}<JoinLinkDialog {invite} />{/key}
+    {/snippet}
   </Later>
 {/if}
 <Toasts />

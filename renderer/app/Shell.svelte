@@ -92,7 +92,9 @@
     {/if}
     <main>
       {@render children()}
-      {#await linkMenu then menu}{#if menu !== null}<menu.default />{/if}{/await}
+      {#await linkMenu then menu}
+        {#if menu !== null}<menu.default />{/if}
+      {/await}
     </main>
     {#await uploadList then { default: UploadList }}
       <UploadList />
@@ -124,11 +126,15 @@
   </Later>
 {:else if app.overlays.open === 'import' && app.overlays.backup !== null}
   <Later load={backup}>
-    {#snippet children(BackupDialog)}{#key app.overlays.backup}<BackupDialog />{/key}{/snippet}
+    {#snippet children(BackupDialog)}
+      {#key app.overlays.backup}<BackupDialog />{/key}
+    {/snippet}
   </Later>
 {:else if app.overlays.open === 'import'}
   <Later load={importing}>
-    {#snippet children(ImportDialog)}{#key app.overlays.importing}<ImportDialog />{/key}{/snippet}
+    {#snippet children(ImportDialog)}
+      {#key app.overlays.importing}<ImportDialog />{/key}
+    {/snippet}
   </Later>
 {:else if app.overlays.restore !== null}
   {const asked = $derived(app.overlays.restore)}
@@ -137,7 +143,9 @@
   </Later>
 {:else if app.overlays.sheet !== null}
   <Later load={sheet}>
-    {#snippet children(SheetDialog)}{#key app.overlays.sheet}<SheetDialog />{/key}{/snippet}
+    {#snippet children(SheetDialog)}
+      {#key app.overlays.sheet}<SheetDialog />{/key}
+    {/snippet}
   </Later>
 {/if}
 

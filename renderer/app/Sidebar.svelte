@@ -27,9 +27,11 @@
 
 <nav class={['sidebar', { compact: isCompact }]} aria-label={t('mainNavigation')} data-testid="sidebar">
   <div class="team">
-    {#await teamMenu then { default: TeamMenu }}<TeamMenu
-        {isCompact}
-      />{:catch}<!-- The palette has its entries. -->{/await}
+    {#await teamMenu then { default: TeamMenu }}
+      <TeamMenu {isCompact} />
+    {:catch}
+      <!-- The palette has its entries. -->
+    {/await}
   </div>
 
   <button class="entry" title={t('palette')} data-testid="open-palette" onclick={() => app.overlays.show('palette')}>

@@ -91,7 +91,9 @@
 </script>
 
 {#if !app.isPhone && !app.isReader}
-  {#await importNotices() then notices}{#if notices !== null}<notices.default />{/if}{/await}
+  {#await importNotices() then notices}
+    {#if notices !== null}<notices.default />{/if}
+  {/await}
 {/if}
 
 <div class="indicator">

@@ -12,9 +12,7 @@ export interface View<R extends Route = Route> {
   readonly identityOf?: (route: R, app: App) => unknown;
 }
 
-type Views = {
-  readonly [S in Screen]: View<Extract<Route, { screen: S }>>;
-};
+type Views = { readonly [S in Screen]: View<Extract<Route, { screen: S }>> };
 
 /** Both tabs share one view, so that switching keeps the header and the focus. */
 const TEAM: View = view(

@@ -18,9 +18,11 @@
   data-testid="charset"
   onchange={({ currentTarget }) => onChoose(currentTarget.value)}
 >
-  {#if !choices.some(({ charset }) => charset === chosen)}<option value={chosen}>
+  {#if !choices.some(({ charset }) => charset === chosen)}
+    <option value={chosen}>
       {chosen === '' ? t('guessedEncoding') : chosen}
-    </option>{/if}
+    </option>
+  {/if}
   {#each choices as { charset, sample } (charset)}<option value={charset}>{sample} ({charset})</option>{/each}
 </select>
 

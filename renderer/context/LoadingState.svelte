@@ -30,7 +30,9 @@
   </EmptyState>
 {:else if trouble !== null}
   <EmptyState {title} text={trouble}>
-    {#snippet icon()}{#if isCalm}<Laptop />{:else}<TriangleAlert />{/if}{/snippet}
+    {#snippet icon()}
+      {#if isCalm}<Laptop />{:else}<TriangleAlert />{/if}
+    {/snippet}
     {#snippet action()}<Button {busy} data-testid={testid} onclick={onRetry}>{t('tryAgain')}</Button>{/snippet}
   </EmptyState>
 {:else}

@@ -7,7 +7,10 @@
 </script>
 
 {#each splitAddresses(text) as { text: words, url }, at (at)}
-  {#if url === undefined}{visibleText(words)}{:else}<a
+  {#if url === undefined}
+    {visibleText(words)}
+  {:else}
+    <a
       href={url}
       title={url}
       target="_blank"
@@ -19,7 +22,8 @@
       onclick={(event) => event.detail > 1 && event.preventDefault()}
     >
       {visibleText(words)}
-    </a>{/if}
+    </a>
+  {/if}
 {/each}
 
 <style>

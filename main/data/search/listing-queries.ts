@@ -61,12 +61,10 @@ export class ListingQueries {
         ...cursor,
       );
     if (tag !== undefined) return select(TAGGED_KEYS, bucket ?? null);
-    return (
-      (bucket === undefined ? this.#buckets() : [bucket])
-        // A bucket outside the share would be scanned to its end.
-        .filter((one) => share === undefined || share.withOthers || share.partitions.has(one))
-        .flatMap((one) => select('keys WHERE bucket = ?1', one))
-    );
+    return (bucket === undefined ? this.#buckets() : [bucket])
+      // A bucket outside the share would be scanned to its end.
+      .filter((one) => share === undefined || share.withOthers || share.partitions.has(one))
+      .flatMap((one) => select('keys WHERE bucket = ?1', one));
   }
 
   /** Takes one look-up for each bucket, whereas `SELECT DISTINCT` would read every key. */

@@ -10,14 +10,12 @@ const WORDLESS = new Set(['hidden', 'password', 'checkbox', 'radio', 'file', 'co
 export const MARKDOWN_DELIMITERS: Readonly<Record<string, string>> = { strong: '**', em: '*', del: '~~' };
 
 export function words(children: readonly HtmlChild[]): string {
-  return (
-    children
-      .map((child) => (typeof child === 'string' ? escaped(child.replaceAll(/[ \t\r\n\f]+/g, ' ')) : span(child)))
-      .filter((part) => part !== '')
-      // An exclamation mark would turn the link after it into a picture.
-      .map((part, at, parts) => (parts[at + 1]?.startsWith('[') === true ? part.replace(/!$/, '\\!') : part))
-      .join('')
-  );
+  return children
+    .map((child) => (typeof child === 'string' ? escaped(child.replaceAll(/[ \t\r\n\f]+/g, ' ')) : span(child)))
+    .filter((part) => part !== '')
+    // An exclamation mark would turn the link after it into a picture.
+    .map((part, at, parts) => (parts[at + 1]?.startsWith('[') === true ? part.replace(/!$/, '\\!') : part))
+    .join('');
 }
 
 function span(node: HtmlNode): string {

@@ -28,9 +28,9 @@
             <div>
               <dt>{words}</dt>
               <dd>
-                {#each ways as keys, index (index)}{#if index > 0}<span class="or">{t('or')}</span>{/if}<Kbd
-                    {keys}
-                  />{/each}
+                {#each ways as keys, index (index)}
+                  {#if index > 0}<span class="or">{t('or')}</span>{/if}<Kbd {keys} />
+                {/each}
               </dd>
             </div>
           {/each}

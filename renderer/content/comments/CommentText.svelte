@@ -16,9 +16,11 @@
 </script>
 
 {#each splitMentions(text, mentions) as part, at (at)}
-  {#if part.name === undefined}{#if hasLinks}<LinkedText text={part.text} />{:else}{visibleText(
-        part.text,
-      )}{/if}{:else}<b>@{visible(app.people.resolve(part.name))}</b>{/if}
+  {#if part.name === undefined}
+    {#if hasLinks}<LinkedText text={part.text} />{:else}{visibleText(part.text)}{/if}
+  {:else}
+    <b>@{visible(app.people.resolve(part.name))}</b>
+  {/if}
 {/each}
 
 <style>

@@ -75,7 +75,9 @@
       {#if item.reason === 'assigned'}
         {t('assigned', { column: visible(item.text) })}
       {:else if item.reason === 'overruled'}
-        {#if item.version === undefined}{t('deletionOverruled', { title })}{:else}
+        {#if item.version === undefined}
+          {t('deletionOverruled', { title })}
+        {:else}
           {item.choice === undefined ? t('overruled') : `${choiceText(author, item.choice)}.`} <u>{t('showVersion')}</u>
         {/if}
       {:else}

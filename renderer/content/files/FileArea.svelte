@@ -103,16 +103,16 @@
       </p>
       <progress max={file.size} value={transfer.bytes} aria-label={transfer.words}></progress>
     {/if}
-    {#if file.transfer !== null}<Button data-testid="stop-file" onclick={() => file.stop()}>
-        <X size={16} aria-hidden="true" />{t('stop')}
-      </Button>{/if}
-    {#if canOpen && app.isReader}<OpenVersion {name} {version} />{:else if canOpen}<Button
-        data-testid="open-file"
-        disabled={file.transfer !== null}
-        onclick={() => void file.open()}
-      >
+    {#if file.transfer !== null}
+      <Button data-testid="stop-file" onclick={() => file.stop()}><X size={16} aria-hidden="true" />{t('stop')}</Button>
+    {/if}
+    {#if canOpen && app.isReader}
+      <OpenVersion {name} {version} />
+    {:else if canOpen}
+      <Button data-testid="open-file" disabled={file.transfer !== null} onclick={() => void file.open()}>
         <ExternalLink size={16} aria-hidden="true" />{t('open')}
-      </Button>{/if}
+      </Button>
+    {/if}
     <Button
       variant="primary"
       data-testid="save-file"
@@ -142,10 +142,8 @@
       <PdfPreview source={file.pages} title={visible(file.title)} />
     {:else if file.text !== null}
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-      <pre
-        class="source-text"
-        tabindex="0"
-        aria-label={t('textOf', { title: visible(file.title) })}>{file.text}{file.isCut ? '\n…' : ''}</pre>
+      <pre class="source-text" tabindex="0" aria-label={t('textOf', { title: visible(file.title) })}
+        >{file.text}{file.isCut ? '\n…' : ''}</pre>
     {:else if file.needsConfirmation}
       <span class="none stack">
         {t('needsDownload', { size: formatSize(file.size) })}<Button onclick={() => void file.show()}>

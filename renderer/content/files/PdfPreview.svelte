@@ -164,14 +164,16 @@
     {#if pdf.count > 1}
       <label class="place">
         <Message parts={t.rich('pdfPageField', { count: pdf.count })}>
-          {#snippet field()}<input
+          {#snippet field()}
+            <input
               type="number"
               min="1"
               max={pdf?.count}
               value={current}
               onchange={({ currentTarget }) => void goTo(currentTarget)}
               data-testid="pdf-page"
-            />{/snippet}
+            />
+          {/snippet}
         </Message>
       </label>
     {/if}
@@ -191,13 +193,13 @@
               })}
             </figcaption>
           {/if}
-          {#if failed.has(index + 1)}<p>
+          {#if failed.has(index + 1)}
+            <p>
               {t('pdfPageFailed', { page: index + 1 })}
-            </p>{:else if near.has(index + 1)}<canvas
-              width={BLANK_WIDTH}
-              height={Math.ceil(BLANK_WIDTH * pdf.shape)}
-              {@attach page(index + 1)}
-            ></canvas>{/if}
+            </p>
+          {:else if near.has(index + 1)}
+            <canvas width={BLANK_WIDTH} height={Math.ceil(BLANK_WIDTH * pdf.shape)} {@attach page(index + 1)}></canvas>
+          {/if}
         </figure>
       {/each}
     </div>

@@ -47,7 +47,10 @@
               <X />
             </IconButton>
           {:else}
-            <progress max={Math.max(1, upload.size)} value={upload.sent} aria-label={t('uploadProgress', { title })}
+            <progress
+              max={Math.max(1, upload.size)}
+              value={upload.sent}
+              aria-label={t('uploadProgress', { title })}
             ></progress>
             {#if upload.stage === 'stopped' || upload.stage === 'failed'}
               <IconButton

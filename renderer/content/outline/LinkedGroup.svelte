@@ -59,9 +59,11 @@
       <li>
         <a class="line" href={hrefOf({ screen: 'keys', bucket, key })}>
           <bdi>{visible(title)}</bdi>
-          {#if column !== undefined}<span class="amount muted">
+          {#if column !== undefined}
+            <span class="amount muted">
               {visibleText(columnTypeOf(column).format(amounts[at]))}
-            </span>{/if}
+            </span>
+          {/if}
         </a>
       </li>
     {/each}

@@ -181,7 +181,8 @@
     readonly
     rows="1"
     aria-label={t('cellContent')}
-    value={sheet.textAt(selection.head.row, selection.head.column)}></textarea>
+    value={sheet.textAt(selection.head.row, selection.head.column)}
+  ></textarea>
   <span class="small-print count" role="status" data-testid="sheet-rows">
     {isLoading ? t('loadingRows') : t('rows', { count: (sheet.rows.at(-1) ?? 0) + 1 })}
   </span>

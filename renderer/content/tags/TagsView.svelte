@@ -48,7 +48,9 @@
         </li>
       {/each}
     </ul>
-    {#if tag !== undefined}{#key tag}<TaggedNotes {tag} />{/key}{/if}
+    {#if tag !== undefined}
+      {#key tag}<TaggedNotes {tag} />{/key}
+    {/if}
   {/if}
 </div>
 

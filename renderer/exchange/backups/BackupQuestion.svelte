@@ -66,7 +66,9 @@
     onClose={close}
   >
     <div class="stack-s">
-      {#each settings.state.plainSets ?? [] as set (set)}<p class="small-print"><code>{visible(set)}</code></p>{/each}
+      {#each settings.state.plainSets ?? [] as set (set)}
+        <p class="small-print"><code>{visible(set)}</code></p>
+      {/each}
       {#if settings.state.last?.complete === false}<p>{t('deletePlainIncomplete')}</p>{/if}
     </div>
   </ConfirmDialog>

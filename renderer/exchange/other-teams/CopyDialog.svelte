@@ -107,9 +107,11 @@
 
 <Dialog
   open
-  title={items.length > 1
-    ? t('copyManyTitle', { count: items.length })
-    : t('copyTitle', { name: visibleTitle(movableTitleOf(first)) })}
+  title={
+    items.length > 1
+      ? t('copyManyTitle', { count: items.length })
+      : t('copyTitle', { name: visibleTitle(movableTitleOf(first)) })
+  }
   testid="team-copy-dialog"
   {step}
   onClose={() => app.moves.cancel()}

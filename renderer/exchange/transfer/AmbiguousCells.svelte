@@ -30,10 +30,12 @@
 {#if kind === 'number'}
   <SheetQuestion
     text={t('editedNumbersQuestion', { name })}
-    options={[
-      ['point', t('decimalPoint')],
-      ['comma', t('decimalComma')],
-    ] as const}
+    options={
+      [
+        ['point', t('decimalPoint')],
+        ['comma', t('decimalComma')],
+      ] as const
+    }
     chosen={answers?.editedNumbers}
     onChoose={(editedNumbers) => void sheet.answerForColumn(column, { editedNumbers })}
   >
@@ -42,10 +44,12 @@
 {:else}
   <SheetQuestion
     text={t('editedTextsQuestion', { name, count })}
-    options={[
-      ['keep', t('keepTableValues')],
-      ['overwrite', t('useFileValues')],
-    ] as const}
+    options={
+      [
+        ['keep', t('keepTableValues')],
+        ['overwrite', t('useFileValues')],
+      ] as const
+    }
     chosen={answers?.editedTexts}
     onChoose={(editedTexts) => void sheet.answerForColumn(column, { editedTexts })}
   >

@@ -80,9 +80,11 @@
 </script>
 
 {#snippet other()}
-  {#if setAside === null}<Button data-testid="import-other" onclick={() => input?.click()}>
+  {#if setAside === null}
+    <Button data-testid="import-other" onclick={() => input?.click()}>
       {t('otherFile')}
-    </Button>{/if}
+    </Button>
+  {/if}
 {/snippet}
 
 <Dialog

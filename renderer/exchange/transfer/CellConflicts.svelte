@@ -44,10 +44,12 @@
 
 <SheetQuestion
   text={t(question, { count })}
-  options={[
-    ['keep', t('keepTableValues')],
-    ['overwrite', t('useFileValues')],
-  ] as const}
+  options={
+    [
+      ['keep', t('keepTableValues')],
+      ['overwrite', t('useFileValues')],
+    ] as const
+  }
   chosen={exceptCells.length === 0 && !sheet.hasNewConflicts ? onConflict : undefined}
   onChoose={(choice) => void sheet.answerConflicts(choice)}
 >

@@ -171,13 +171,11 @@
         </fieldset>
         {#if form === 'folder'}
           <DiskFolderField label={t('exportInto')} error={folder.error} bind:value={dir} />
-          {#if !isWhole}<Button
-              variant="ghost"
-              data-testid="open-mirror"
-              onclick={() => app.overlays.showMirror(bucket)}
-            >
+          {#if !isWhole}
+            <Button variant="ghost" data-testid="open-mirror" onclick={() => app.overlays.showMirror(bucket)}>
               {t('mirrorInstead')}
-            </Button>{/if}
+            </Button>
+          {/if}
         {/if}
       </form>
       <p class="small-print">{t(form === 'jsonl' ? 'exportHint' : 'plainHint')}</p>

@@ -21,7 +21,9 @@
         {#each headings as heading (heading)}<th scope="col">{heading}</th>{/each}
       </tr>
     </thead>
-    <tbody>{@render children()}</tbody>
+    <tbody>
+      {@render children()}
+    </tbody>
   </table>
 </div>
 

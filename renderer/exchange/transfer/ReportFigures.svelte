@@ -105,9 +105,11 @@
           </li>
         {/each}
       </ol>
-      {#if report.failures > report.failed.length}<p class="small-print">
+      {#if report.failures > report.failed.length}
+        <p class="small-print">
           {t('andMore', { count: report.failures - report.failed.length })}
-        </p>{/if}
+        </p>
+      {/if}
     </div>
   {/if}
 </div>

@@ -76,7 +76,8 @@
           required
           value={sheet.headerRow}
           onchange={({ currentTarget }) =>
-            currentTarget.reportValidity() && void sheet.chooseHeaderRow(currentTarget.valueAsNumber)}
+            currentTarget.reportValidity() && void sheet.chooseHeaderRow(currentTarget.valueAsNumber)
+          }
           data-testid="sheet-header-row"
         />
       </label>

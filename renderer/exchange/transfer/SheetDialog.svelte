@@ -140,9 +140,11 @@
   {#if sheet.rowWarnings.count > 0}
     <div class="failed" data-testid="sheet-warnings">
       <ul>
-        {#each sheet.rowWarnings.first.slice(0, 3) as warning, index (index)}<li>
+        {#each sheet.rowWarnings.first.slice(0, 3) as warning, index (index)}
+          <li>
             {rowText(warning)}
-          </li>{/each}
+          </li>
+        {/each}
       </ul>
       {#if sheet.rowWarnings.count > 3}<p>{t('moreWarnings', { count: sheet.rowWarnings.count - 3 })}</p>{/if}
     </div>
@@ -176,11 +178,11 @@
     onchange={chooseFile}
   />
   <p class="name inline-s">
-    <FileSpreadsheet size={16} aria-hidden="true" /><span>{visible(sheet.name)}</span>{#if sheet.rows > 0}<span
-        class="rows small-print"
-      >
+    <FileSpreadsheet size={16} aria-hidden="true" /><span>{visible(sheet.name)}</span>{#if sheet.rows > 0}
+      <span class="rows small-print">
         {t('rows', { count: sheet.rows })}
-      </span>{/if}
+      </span>
+    {/if}
   </p>
   {#if sheet.trouble !== null}<ErrorCard trouble={sheet.trouble} testid="sheet-trouble" />{/if}
   {#if sheet.stage === 'preview'}

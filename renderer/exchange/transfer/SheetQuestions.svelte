@@ -32,10 +32,12 @@
 {#if preview?.quotedRows !== undefined}
   <SheetQuestion
     text={t('quotedQuestion', { count: preview.quotedRows.length, row: String(preview.quotedRows[0]) })}
-    options={[
-      ['keep', t('keepQuoted')],
-      ['split', t('splitQuoted')],
-    ] as const}
+    options={
+      [
+        ['keep', t('keepQuoted')],
+        ['split', t('splitQuoted')],
+      ] as const
+    }
     chosen={answers.quotedRows ?? 'keep'}
     onChoose={(quotedRows) => void sheet.answer({ quotedRows })}
   />
@@ -43,10 +45,12 @@
 {#if totalRow !== undefined}
   <SheetQuestion
     text={t('totalQuestion', { count: totalRows.length, rows: totalRows.join(', ') })}
-    options={[
-      ['skip', t('skipTotal', { count: totalRows.length })],
-      ['keep', t('keepTotal', { count: totalRows.length })],
-    ] as const}
+    options={
+      [
+        ['skip', t('skipTotal', { count: totalRows.length })],
+        ['keep', t('keepTotal', { count: totalRows.length })],
+      ] as const
+    }
     chosen={answers.totalRow ?? (preview?.keptTotalRow === undefined ? 'skip' : 'keep')}
     onChoose={(choice) => void sheet.answer({ totalRow: choice })}
   />
@@ -54,10 +58,12 @@
 {#each sheet.columns.filter(({ name }) => needsDecimalMark(name)) as { name } (name)}
   <SheetQuestion
     text={t('numbersQuestion', { name: visible(name) })}
-    options={[
-      ['.', t('decimalPoint')],
-      [',', t('decimalComma')],
-    ] as const}
+    options={
+      [
+        ['.', t('decimalPoint')],
+        [',', t('decimalComma')],
+      ] as const
+    }
     chosen={sheet.columnAnswers.get(name)?.decimalMark}
     onChoose={(decimalMark) => void sheet.answerForColumn(name, { decimalMark })}
   />
@@ -86,9 +92,11 @@
       <p>{t('asNewHint')}</p>
     {:else if preview?.replaced !== undefined}
       <ReplacedValues rows={preview.replaced} />
-      {#if changed > preview.replaced.length}<p>
+      {#if changed > preview.replaced.length}
+        <p>
           {t('moreChanged', { count: changed - preview.replaced.length })}
-        </p>{/if}
+        </p>
+      {/if}
     {/if}
   </SheetQuestion>
 {/if}

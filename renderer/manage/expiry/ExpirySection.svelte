@@ -87,9 +87,11 @@
         <select aria-label={t('heading')} bind:value={choice} data-testid="expiry-choice">
           <option value="never">{t('never')}</option>
           <option value="age">{t('whenUnchanged')}</option>
-          {#each dates as name (name)}<option value=":{name}">
+          {#each dates as name (name)}
+            <option value=":{name}">
               {t('afterDate', { column: labelOf(name) })}
-            </option>{/each}
+            </option>
+          {/each}
         </select>
         {#if choice === 'age'}
           <label class="inline-s">
@@ -127,7 +129,9 @@
   >
     <div class="stack-s">
       <p><strong>{t('dueNow', { count: counts.deleted })}</strong></p>
-      {#if isErased}<p><strong>{t('erased')}</strong></p>{/if}
+      {#if isErased}
+        <p><strong>{t('erased')}</strong></p>
+      {/if}
       {#if rule.afterS !== undefined}<p>{t('pictures')}</p>{/if}
       <p>{t('mirrors')}</p>
       {#each problemTexts(described) as text (text)}<p>{text}</p>{/each}

@@ -58,9 +58,11 @@
           bind:value={() => String(draft.n), (text) => form.change({ n: specOf<BucketSettings['n']>(text) })}
           data-testid="setting-n"
         >
-          {#each copies as count (count)}<option value={String(count)}>
+          {#each copies as count (count)}
+            <option value={String(count)}>
               {t('deviceCount', { count })}
-            </option>{/each}
+            </option>
+          {/each}
           <option value="all">{t('everyDevice')}</option>
         </select>
       {/snippet}

@@ -42,9 +42,11 @@
         <dt class="small-print">{label}</dt>
         <dd>
           <span class={['value', { code: copies }]}>{value === '' ? '–' : value}</span>
-          {#if copies}<IconButton label={t('copy', { label })} onclick={() => copy(label, value)}>
+          {#if copies}
+            <IconButton label={t('copy', { label })} onclick={() => copy(label, value)}>
               <Copy />
-            </IconButton>{/if}
+            </IconButton>
+          {/if}
           {#if hint !== ''}<span class="hint fine-print">{hint}</span>{/if}
         </dd>
       </div>

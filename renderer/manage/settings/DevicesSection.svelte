@@ -16,11 +16,15 @@
     <table>
       <thead>
         <tr>
-          <th scope="col">{t('device')}</th><th scope="col">{t('machine')}</th><th scope="col">{t('partitions')}</th><th
-            scope="col"
-          >
+          <th scope="col">{t('device')}</th>
+          <th scope="col">{t('machine')}</th>
+          <th scope="col">{t('partitions')}</th>
+          <th scope="col">
             {t('roundTrip')}
-          </th><th scope="col">{t('clock')}</th><th scope="col">{t('version')}</th><th scope="col">{t('address')}</th>
+          </th>
+          <th scope="col">{t('clock')}</th>
+          <th scope="col">{t('version')}</th>
+          <th scope="col">{t('address')}</th>
         </tr>
       </thead>
       <tbody>

@@ -55,9 +55,11 @@
         label={t('personName')}
         bind:value={names.person}
         placeholder={t('personNameExample')}
-        hint={names.replacedPerson !== null && names.person === names.suggested
-          ? t('personNameCorrected')
-          : t('personNameHint')}
+        hint={
+          names.replacedPerson !== null && names.person === names.suggested
+            ? t('personNameCorrected')
+            : t('personNameHint')
+        }
         error={names.personError}
         disabled={!names.isKnown}
         data-testid="own-person"
@@ -72,11 +74,9 @@
         data-testid="own-name"
       />
     </div>
-    {#if names.personError === null && names.nameError === null}<ErrorText
-        error={names.request.error}
-        small
-        testid="own-names-error"
-      />{/if}
+    {#if names.personError === null && names.nameError === null}
+      <ErrorText error={names.request.error} small testid="own-names-error" />
+    {/if}
     <div class="foot small-print">
       <p data-testid="own-names-shown">
         {#if shown !== ''}<Message parts={t.rich('shownAs', { name: shown })} />{/if}

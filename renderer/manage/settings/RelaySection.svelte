@@ -37,9 +37,9 @@
   <div class="card outlined stack-l one-column">
     <SwitchRow
       label={t('relaySwitch')}
-      hint={others[0] === undefined || form.info?.enabled
-        ? t('relayHint')
-        : t('relayElsewhere', { name: others[0].name })}
+      hint={
+        others[0] === undefined || form.info?.enabled ? t('relayHint') : t('relayElsewhere', { name: others[0].name })
+      }
       error={form.switching.error}
       checked={form.info?.enabled ?? false}
       disabled={form.info === null}
@@ -51,9 +51,11 @@
       {#if port !== null}
         <p data-testid="relay-port">
           <Message
-            parts={localHosts[0] === undefined
-              ? t.rich('relayForward', { port: String(port) })
-              : t.rich('relayForwardTo', { port: String(port), hosts: localHosts.join(', ') })}
+            parts={
+              localHosts[0] === undefined
+                ? t.rich('relayForward', { port: String(port) })
+                : t.rich('relayForwardTo', { port: String(port), hosts: localHosts.join(', ') })
+            }
           />
         </p>
       {/if}

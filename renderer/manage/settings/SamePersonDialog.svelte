@@ -56,11 +56,14 @@
       onChoose={() => (chosen = false)}
     />
   </div>
-  {#if samePerson === false}<p class="small-print" role="status">{t('handedOn', { to: names.to })}</p>
-  {:else if samePerson === true && others.length > 0}<p class="small-print" role="status">
+  {#if samePerson === false}
+    <p class="small-print" role="status">{t('handedOn', { to: names.to })}</p>
+  {:else if samePerson === true && others.length > 0}
+    <p class="small-print" role="status">
       {t(app.isReader ? 'renameOthers' : 'othersFollow', {
         from: names.from,
         devices: formatNames(others.map(({ name }) => visible(name))),
       })}
-    </p>{/if}
+    </p>
+  {/if}
 </ConfirmDialog>

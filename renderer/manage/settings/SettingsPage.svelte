@@ -17,9 +17,11 @@
 
 <div class="settings" data-testid={testid}>
   <header>
-    {#if parent !== undefined}<a href={hrefOf(parent.route)} data-testid="settings-above">
+    {#if parent !== undefined}
+      <a href={hrefOf(parent.route)} data-testid="settings-above">
         <ArrowLeft size={14} aria-hidden="true" />{parent.label}
-      </a>{/if}
+      </a>
+    {/if}
     <h1 class="screen-title">{title}</h1>
   </header>
   {@render children()}

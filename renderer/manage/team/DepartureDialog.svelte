@@ -54,13 +54,14 @@
     onClose={() => departure.cancel()}
   >
     {#if departure.asked.kind === 'person'}<AffectedDevices group={departure.asked.group} access="removed" />{/if}
-    {#if departure.asked.kind !== 'leave'}<RemovalEffects
-        bind:this={effects}
-        memberIds={departing.map(({ memberId }) => memberId)}
-      />{/if}
+    {#if departure.asked.kind !== 'leave'}
+      <RemovalEffects bind:this={effects} memberIds={departing.map(({ memberId }) => memberId)} />
+    {/if}
     <RevokesWords memberIds={departing.map(({ memberId }) => memberId)} />
-    {#if hasKept && departure.asked.kind === 'leave'}<p data-testid="leave-kept">
+    {#if hasKept && departure.asked.kind === 'leave'}
+      <p data-testid="leave-kept">
         <strong>{t('leaveKept')}</strong>
-      </p>{/if}
+      </p>
+    {/if}
   </ConfirmDialog>
 {/if}

@@ -8,5 +8,7 @@
 
 <!-- Unlike an if block, this keeps the question while the dialog closes. -->
 {#each choice.question === null ? [] : [choice.question] as question (question)}
-  <Later load={dialog}>{#snippet children(EncryptDialog)}<EncryptDialog {...question} />{/snippet}</Later>
+  <Later load={dialog}>
+    {#snippet children(EncryptDialog)}<EncryptDialog {...question} />{/snippet}
+  </Later>
 {/each}

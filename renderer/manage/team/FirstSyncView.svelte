@@ -53,7 +53,9 @@
   {:else}
     <div class="doctor outlined">
       <h2 class="visually-hidden">{t('connectionHelp')}</h2>
-      {#if doctor.canDial}<div class="address"><AddressForm {doctor} /></div>{/if}
+      {#if doctor.canDial}
+        <div class="address"><AddressForm {doctor} /></div>
+      {/if}
       <FindingList {doctor} />
     </div>
   {/if}

@@ -23,15 +23,21 @@
     <MailOpen size={18} aria-hidden="true" />
     <div>
       <p><TimeMessage parts={t.rich('invitationOpen')} at={invite.expiresAt} /></p>
-      {#if app.status?.teamAccess.enabled === true}<p class="fine-print" data-testid="invitation-access">
+      {#if app.status?.teamAccess.enabled === true}
+        <p class="fine-print" data-testid="invitation-access">
           {t('invitationGrants', { access: invite.access })}
-        </p>{/if}
-      {#if invite.madeAt !== null}<p class="fine-print">
+        </p>
+      {/if}
+      {#if invite.madeAt !== null}
+        <p class="fine-print">
           <TimeMessage parts={t.rich('invitationMade')} at={invite.madeAt} />
-        </p>{/if}
-      {#if invite.tooOldAt !== undefined}<p class="fine-print">
+        </p>
+      {/if}
+      {#if invite.tooOldAt !== undefined}
+        <p class="fine-print">
           <TimeMessage parts={t.rich('invitationTooOld')} at={invite.tooOldAt} />
-        </p>{/if}
+        </p>
+      {/if}
     </div>
     <Button {busy} data-testid="withdraw-invite" onclick={onWithdraw}>{t('withdraw')}</Button>
   {:else}

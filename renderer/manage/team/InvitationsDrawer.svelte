@@ -32,17 +32,17 @@
   <div class="body">
     <ErrorText error={withdrawal.error ?? invitations.error} />
     {#if invitations.value === null}
-      {#if invitations.error === null}<p class="quiet inline-s"><Spinner /> {t('invitationsLoading')}</p>{/if}
+      {#if invitations.error === null}
+        <p class="quiet inline-s"><Spinner /> {t('invitationsLoading')}</p>
+      {/if}
     {:else if invitations.value.length === 0}
       <EmptyState title={t('noInvitations')} text={t('noInvitationsText')}>
         {#snippet icon()}<MailX />{/snippet}
-        {#snippet action()}<Button
-            variant="primary"
-            data-testid="invitations-invite"
-            onclick={() => app.overlays.show('invite')}
-          >
+        {#snippet action()}
+          <Button variant="primary" data-testid="invitations-invite" onclick={() => app.overlays.show('invite')}>
             {t('invite')}
-          </Button>{/snippet}
+          </Button>
+        {/snippet}
       </EmptyState>
     {:else}
       <ul class="stack-s" aria-label={t('invitations')}>

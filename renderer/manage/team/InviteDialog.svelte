@@ -138,10 +138,9 @@
           <div class="picture stack-s">
             <div class="code">
               <Later load={qrCode}>
-                {#snippet children(QrCode)}<QrCode
-                    text={invitation.made?.invite ?? ''}
-                    label={t('inviteQrCode')}
-                  />{/snippet}
+                {#snippet children(QrCode)}
+                  <QrCode text={invitation.made?.invite ?? ''} label={t('inviteQrCode')} />
+                {/snippet}
               </Later>
             </div>
             <p class="fine-print">{t('inviteByPicture')}</p>

@@ -19,7 +19,9 @@
 <section class="outlined stack-s" aria-label={t('inviteContent')} data-testid="invite-saying">
   <p>
     <Message parts={t.rich('inviteInto', { team: facts.teamName })}>
-      {#snippet team(text: string)}<strong><bdi data-testid="invite-team">{text}</bdi></strong>{/snippet}
+      {#snippet team(text: string)}
+        <strong><bdi data-testid="invite-team">{text}</bdi></strong>
+      {/snippet}
     </Message>
   </p>
   <MemberWords words={facts.words} large testid="invite-words" />

@@ -37,11 +37,13 @@
 <Dialog
   open
   title={team === null ? t('linkTitle') : isOwn ? t('linkToOwnTeamTitle') : t('linkToOtherTeamTitle')}
-  description={team === null
-    ? t('linkText')
-    : isOwn
-      ? t('linkToOwnTeam', { team: other === undefined ? app.teamTitle : teamDisplayName(other) })
-      : t('linkToOtherTeam', { team: app.teamTitle })}
+  description={
+    team === null
+      ? t('linkText')
+      : isOwn
+        ? t('linkToOwnTeam', { team: other === undefined ? app.teamTitle : teamDisplayName(other) })
+        : t('linkToOtherTeam', { team: app.teamTitle })
+  }
   testid="join-link-dialog"
   onClose={close}
 >
@@ -56,7 +58,8 @@
   <ErrorText error={joinFurther.error} small />
   <p role="status">{welcome.isWorking || joinFurther.isBusy ? t('reachingInviter') : ''}</p>
   {#snippet footer()}
-    {#if team === null}<Button
+    {#if team === null}
+      <Button
         variant="primary"
         busy={welcome.isWorking}
         data-testid="join-link-submit"

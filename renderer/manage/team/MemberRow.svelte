@@ -61,13 +61,17 @@
         </Badge>
       {/each}
     </h3>
-    {#if member.self && member.person === null}<p class="nobody">
+    {#if member.self && member.person === null}
+      <p class="nobody">
         <a href={hrefOf({ screen: 'settings' })} data-testid="say-person">{t('addName')}</a>
-      </p>{/if}
+      </p>
+    {/if}
   </div>
   <div class="cells">
     <div class="state"><Liveness {member} /></div>
-    {#if isAccessOn}<div class="access"><MemberAccess {member} /></div>{/if}
+    {#if isAccessOn}
+      <div class="access"><MemberAccess {member} /></div>
+    {/if}
     {#if !member.self && onRemove !== undefined}
       <div class="removal">
         <Button

@@ -48,12 +48,16 @@
 </script>
 
 <div class="members">
-  {#if app.canInvite && pairingHost.isActive && !isInviting}<div class="pairing outlined"><PairingPanel /></div>{/if}
+  {#if app.canInvite && pairingHost.isActive && !isInviting}
+    <div class="pairing outlined"><PairingPanel /></div>
+  {/if}
   <UpdateNotice />
   {#if !app.isRemoved}<SharedMachine />{/if}
   <div class="absent"><AbsentDevices /></div>
   <!-- During a join, every screen has this note among its banners. -->
-  {#if app.status?.membership?.status !== 'joining'}<div class="absent"><AwaitedDevices /></div>{/if}
+  {#if app.status?.membership?.status !== 'joining'}
+    <div class="absent"><AwaitedDevices /></div>
+  {/if}
   {#if members.length > 1 && !app.isRemoved}<FileAvailability />{/if}
   {#if app.members.length === 0}
     <Unanswered
@@ -70,12 +74,14 @@
         onMerge={(name) => (mergingInto = name)}
         onRemove={(name) => departure.ask({ kind: 'person', name, group })}
       >
-        {#each group.members as member (member.memberId)}<MemberRow
+        {#each group.members as member (member.memberId)}
+          <MemberRow
             {member}
             isBehind={isOutdated(app.status?.level, member.memberId)}
             isCompared={member.self && showsOwnWords}
             onRemove={app.canInvite ? () => departure.ask({ kind: 'remove', member }) : undefined}
-          />{/each}
+          />
+        {/each}
         {#each group.phones as phone (phone.memberId + phone.phoneId)}<PhoneRow {phone} list={phones} />{/each}
       </PersonCard>
     {/each}

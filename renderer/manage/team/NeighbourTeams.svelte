@@ -35,12 +35,14 @@
         <li class="inline" data-testid="neighbour">
           <span class="names">
             <strong><bdi>{neighbour.team}</bdi></strong>
-            {#if neighbour.person !== null}<span class="small-print">
+            {#if neighbour.person !== null}
+              <span class="small-print">
                 <Message parts={t.rich('letsYouIn', { person: neighbour.person })} {name} />
-              </span>{/if}
-            {#if neighbours.isDuplicate(neighbour)}<span class="double">
-                <TriangleAlert size={14} aria-hidden="true" />{t('duplicateTeam')}
-              </span>{/if}
+              </span>
+            {/if}
+            {#if neighbours.isDuplicate(neighbour)}
+              <span class="double"><TriangleAlert size={14} aria-hidden="true" />{t('duplicateTeam')}</span>
+            {/if}
           </span>
           <Button
             variant="primary"

@@ -67,16 +67,20 @@
       {/if}
       <PhonePersonField bind:value={typedPerson} />
       <Field label={t('phoneName')} bind:value={() => name, (typed) => (typedName = typed)} data-testid="phone-name" />
-      {#if !app.isReader}<label class="check form-label">
+      {#if !app.isReader}
+        <label class="check form-label">
           <input type="checkbox" bind:checked={readOnly} data-testid="phone-read-only" />{t('phoneReadOnly')}
-        </label>{/if}
+        </label>
+      {/if}
       {#if hosts.length > 1}
         <label class="form-label">
           {t('phoneHost')}
           <select bind:value={host} data-testid="phone-host">
-            {#each hosts as host, index (host)}<option value={index === 0 ? '' : host}>
+            {#each hosts as host, index (host)}
+              <option value={index === 0 ? '' : host}>
                 {index === 0 ? t('likelyHost', { host }) : host}
-              </option>{/each}
+              </option>
+            {/each}
           </select>
         </label>
       {/if}

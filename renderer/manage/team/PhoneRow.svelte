@@ -33,17 +33,24 @@
   </div>
   <div class="cells">
     <span class="state small-print">
-      {#if local === undefined}{t('through', { device: app.nameOf(phone.memberId) })}
-      {:else if local.isHere}<Badge tone="ok">{t('phoneOnline')}</Badge>
-      {:else if local.needsCode}<Badge tone="warn">{t('phoneNeedsCode')}</Badge>
-      {:else if local.seenAt === null}{t('phoneNotScanned')}
-      {:else}<TimeMessage parts={t.rich('phoneLastSeen')} at={local.seenAt} />{/if}
+      {#if local === undefined}
+        {t('through', { device: app.nameOf(phone.memberId) })}
+      {:else if local.isHere}
+        <Badge tone="ok">{t('phoneOnline')}</Badge>
+      {:else if local.needsCode}
+        <Badge tone="warn">{t('phoneNeedsCode')}</Badge>
+      {:else if local.seenAt === null}
+        {t('phoneNotScanned')}
+      {:else}
+        <TimeMessage parts={t.rich('phoneLastSeen')} at={local.seenAt} />
+      {/if}
       {#if phone.pending !== undefined}
         <Badge tone="warn" data-testid="phone-pending">{t('phonePending', { change: phone.pending })}</Badge>
       {/if}
     </span>
     {#if local !== undefined}
-      {#if !app.isReader}<label class="access inline-s">
+      {#if !app.isReader}
+        <label class="access inline-s">
           <input
             type="checkbox"
             bind:checked={
@@ -53,7 +60,8 @@
             aria-label={t('phoneReadOnlyOf', { name })}
             data-testid="set-phone-read-only"
           />{t('phoneReadOnly')}
-        </label>{/if}
+        </label>
+      {/if}
       <div class="removal">
         <Button
           variant="ghost"

@@ -39,17 +39,17 @@
       </Button>
     </div>
   </header>
-  {#if tls.value?.name}<p class="small-print" data-testid="phone-tls-on">
+  {#if tls.value?.name}
+    <p class="small-print" data-testid="phone-tls-on">
       {certificateText('encrypted', { name: tls.value.name })}
-    </p>{/if}
+    </p>
+  {/if}
   {#if list.value?.trouble}<p class="trouble small-print" role="status">{list.value.trouble}</p>{/if}
   <ErrorText error={list.error ?? tls.error} small />
 </section>
-{#if isAdding}<PhoneDialog
-    list={list.value}
-    usesHttps={tls.value?.enabled === true}
-    onClose={() => (isAdding = false)}
-  />{/if}
+{#if isAdding}
+  <PhoneDialog list={list.value} usesHttps={tls.value?.enabled === true} onClose={() => (isAdding = false)} />
+{/if}
 {#if isEditingTls && tls.value !== null && list.value !== null}
   <CertificateDialog tls={tls.value} list={list.value} onClose={() => (isEditingTls = false)} />
 {/if}

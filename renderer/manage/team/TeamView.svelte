@@ -88,9 +88,11 @@
           </IconButton>
         {/if}
       </div>
-      {#if members.length > 0}<p>
+      {#if members.length > 0}
+        <p>
           {t('devicesOnline', { alive, count: members.length })}
-        </p>{/if}
+        </p>
+      {/if}
     </div>
     <div class="button-row">
       <Button variant="ghost" data-testid="open-doctor" onclick={() => app.overlays.show('doctor')}>
@@ -106,12 +108,11 @@
         </Button>
         {#if app.isAdmin}
           <Button variant="ghost" data-testid="open-invitations" onclick={() => app.overlays.show('invitations')}>
-            <MailOpen aria-hidden="true" />{t('invitations')}{#if open > 0}&nbsp;<Badge
-                tone="info"
-                data-testid="invitations-open"
-              >
+            <MailOpen aria-hidden="true" />{t('invitations')}{#if open > 0}
+              &nbsp;<Badge tone="info" data-testid="invitations-open">
                 {open}
-              </Badge>{/if}
+              </Badge>
+            {/if}
           </Button>
           <Button variant="primary" data-testid="invite" onclick={() => app.overlays.show('invite')}>
             <UserPlus aria-hidden="true" />{t('invite')}

@@ -7,4 +7,6 @@
   let { parts, at }: { parts: readonly MessagePart[]; at: string } = $props();
 </script>
 
-<Message {parts}>{#snippet time()}<RelativeTime {at} />{/snippet}</Message>
+<Message {parts}>
+  {#snippet time()}<RelativeTime {at} />{/snippet}
+</Message>

@@ -63,9 +63,11 @@
   width="30rem"
   compact={asked !== null || (welcome.mode === 'join' && welcome.reading.facts !== null)}
 >
-  {#snippet intro()}<p>
+  {#snippet intro()}
+    <p>
       {t('tagline')}
-    </p>{/snippet}
+    </p>
+  {/snippet}
   {#if asked !== null}
     <AskedNeighbour {neighbours} {asked} {welcome} />
   {:else}

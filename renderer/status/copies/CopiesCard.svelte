@@ -73,9 +73,11 @@
   <Button onclick={() => void lookup.refresh()}>{t('retry')}</Button>
 {:else}
   <p class="sum" data-testid="copies-summary">{summaryText(copySummary(rows))}</p>
-  {#if lookup.error !== null}<p class="quiet small-print inline-s" role="status">
+  {#if lookup.error !== null}
+    <p class="quiet small-print inline-s" role="status">
       {t('lookupStale', { error: lookup.error })}
-    </p>{/if}
+    </p>
+  {/if}
   <ul>
     {#each rows as row (row.member)}
       {const Icon = $derived(icons[row.state])}
@@ -93,9 +95,11 @@
     {/each}
   </ul>
   <p class="foot fine-print">
-    {#if !app.isPhone}<a href={hrefOf({ screen: 'ring', bucket, key: entryKey })} data-testid="show-on-ring">
+    {#if !app.isPhone}
+      <a href={hrefOf({ screen: 'ring', bucket, key: entryKey })} data-testid="show-on-ring">
         {t('showOnRing')}
-      </a>{/if}
+      </a>
+    {/if}
   </p>
 {/if}
 

@@ -19,7 +19,9 @@
     <!-- Focusable, so that the keyboard can scroll it. -->
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <div class="body" role="region" aria-label={t('findingsRegion')} tabindex="0"><FindingList {doctor} /></div>
-    {#if doctor.canDial}<footer><AddressForm {doctor} /></footer>{/if}
+    {#if doctor.canDial}
+      <footer><AddressForm {doctor} /></footer>
+    {/if}
   </div>
 </Drawer>
 

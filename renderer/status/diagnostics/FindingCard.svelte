@@ -18,7 +18,7 @@
 <li class={finding.severity} data-testid="finding" data-id={finding.id} data-severity={finding.severity}>
   <span class="icon"><Icon size={18} aria-hidden="true" /></span>
   <div class="words">
-    <h3><span class="visually-hidden">{SEVERITY_NAMES[finding.severity]}: </span>{title}</h3>
+    <h3><span class="visually-hidden">{SEVERITY_NAMES[finding.severity]}:</span>{title}</h3>
     {#if finding.severity !== 'ok'}<p class="layer" data-testid="finding-layer">{layerName(finding.layer)}</p>{/if}
     <!-- Keyed by index, because devices with the same name produce identical lines. -->
     {#each seen as line, index (index)}<p class="seen small-print">{line}</p>{/each}

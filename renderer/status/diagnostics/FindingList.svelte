@@ -11,9 +11,11 @@
   let { doctor }: Props = $props();
 </script>
 
-{#if doctor.query.error !== null}<div class="error">
+{#if doctor.query.error !== null}
+  <div class="error">
     <ErrorText error={doctor.query.error} small testid="doctor-error" />
-  </div>{/if}
+  </div>
+{/if}
 {#if doctor.report !== null}
   <ul class="findings" aria-label={t('findings')} data-testid="findings" data-verdict={doctor.report.verdict}>
     {#each doctor.report.findings as finding (finding.id)}<FindingCard {finding} />{/each}

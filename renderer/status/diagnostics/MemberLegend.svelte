@@ -38,9 +38,7 @@
         >
           <span class={['swatch', member.liveness]} aria-hidden="true"></span>
           <span class="name truncate">{memberLabel(member)}</span>
-          <span class={['liveness', member.liveness]}>
-            <Icon size={13} aria-hidden="true" />{memberState(member)}
-          </span>
+          <span class={['liveness', member.liveness]}><Icon size={13} aria-hidden="true" />{memberState(member)}</span>
           <span class="share fine-print">
             {t('share', { percent: Math.round(((share?.first ?? 0) / ring.partitions) * 100), count: share?.any ?? 0 })}
           </span>

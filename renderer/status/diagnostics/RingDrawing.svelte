@@ -132,11 +132,9 @@
             stroke={colourOf(app.members, member)}
             stroke-width={TRACKS[track]?.width}
           />
-          {#if liveness === 'down' || liveness === 'suspect'}<path
-              {d}
-              stroke="url(#ring-{liveness})"
-              stroke-width={TRACKS[track]?.width}
-            />{/if}
+          {#if liveness === 'down' || liveness === 'suspect'}
+            <path {d} stroke="url(#ring-{liveness})" stroke-width={TRACKS[track]?.width} />
+          {/if}
         </g>
       {/each}
       <RingLines {members} {seats} {spot} {placement} />

@@ -55,19 +55,15 @@
   {const from = $derived(pointAt(spot.turn, 147))}
   {#each spot.owners as member (member)}
     {const to = $derived(seats.get(member))}
-    {#if to !== undefined}<path
-        class="copy"
-        d="M{from.x} {from.y}L{to.x} {to.y}"
-        stroke={colourOf(app.members, member)}
-      />{/if}
+    {#if to !== undefined}
+      <path class="copy" d="M{from.x} {from.y}L{to.x} {to.y}" stroke={colourOf(app.members, member)} />
+    {/if}
   {/each}
   {#each standIns as member (member)}
     {const to = $derived(seats.get(member))}
-    {#if to !== undefined}<path
-        class="copy stand-in"
-        d="M{from.x} {from.y}L{to.x} {to.y}"
-        stroke={colourOf(app.members, member)}
-      />{/if}
+    {#if to !== undefined}
+      <path class="copy stand-in" d="M{from.x} {from.y}L{to.x} {to.y}" stroke={colourOf(app.members, member)} />
+    {/if}
   {/each}
 {/if}
 

@@ -29,15 +29,21 @@
 
 <div class="tables" data-testid="ring-tables">
   <table>
-    <caption>{t('membersCaption')}</caption>
+    <caption>
+      {t('membersCaption')}
+    </caption>
     <thead>
       <tr>
-        <th scope="col">{t('memberColumn')}</th><th scope="col">{t('stateColumn')}</th><th scope="col" class="number">
+        <th scope="col">{t('memberColumn')}</th>
+        <th scope="col">{t('stateColumn')}</th>
+        <th scope="col" class="number">
           {t('firstCopiesColumn')}
         </th>
-        <th scope="col" class="number">{t('allCopiesColumn')}</th><th scope="col" class="number">
+        <th scope="col" class="number">{t('allCopiesColumn')}</th>
+        <th scope="col" class="number">
           {t('hintsColumn')}
-        </th><th scope="col" class="number">
+        </th>
+        <th scope="col" class="number">
           {t('movingColumn')}
         </th>
       </tr>
@@ -57,13 +63,14 @@
   </table>
 
   <table>
-    <caption>{t('groupsCaption')}</caption>
+    <caption>
+      {t('groupsCaption')}
+    </caption>
     <thead>
       <tr>
-        <th scope="col">{t('ownersColumn')}</th><th scope="col" class="number">{t('partitionsColumn')}</th><th
-          scope="col"
-          class="number"
-        >
+        <th scope="col">{t('ownersColumn')}</th>
+        <th scope="col" class="number">{t('partitionsColumn')}</th>
+        <th scope="col" class="number">
           {t('availableColumn')}
         </th>
       </tr>
@@ -80,9 +87,11 @@
       {/each}
     </tbody>
   </table>
-  {#if groups.length > GROUPS_SHOWN}<p class="fine-print">
+  {#if groups.length > GROUPS_SHOWN}
+    <p class="fine-print">
       {t('moreGroups', { count: groups.length - GROUPS_SHOWN })}
-    </p>{/if}
+    </p>
+  {/if}
   <p class="fine-print">
     <Message
       parts={t.rich('ringParameters', { count: ring.partitions, tokens: ring.tokensPerMember, version: ring.version })}

@@ -92,9 +92,11 @@
       title={t('ringToggleHint')}
       onclick={() => (screen.showsTable = !screen.showsTable)}
     >
-      {#if screen.showsTable}<CircleDashed aria-hidden="true" />{t('drawing')}{:else}<Table2 aria-hidden="true" />{t(
-          'table',
-        )}{/if}
+      {#if screen.showsTable}
+        <CircleDashed aria-hidden="true" />{t('drawing')}
+      {:else}
+        <Table2 aria-hidden="true" />{t('table')}
+      {/if}
       <Kbd keys={['t']} />
     </Button>
   </header>

@@ -40,9 +40,11 @@
 </script>
 
 {#snippet counter(entry: VectorEntry | undefined)}
-  {entry?.counter ?? 0}{#if entry?.except}&nbsp;<small>
+  {entry?.counter ?? 0}{#if entry?.except}
+    &nbsp;<small>
       {t('without', { counters: formatExceptions(entry) })}
-    </small>{/if}
+    </small>
+  {/if}
 {/snippet}
 
 <!-- The table scrolls, so it must be focusable. -->
@@ -72,9 +74,11 @@
             <div class="label">
               <span class="rank" aria-hidden="true" style:--ink={colourOf(app.members, member)}>{rank ?? '+'}</span>
               <span class="name">
-                {app.nameOf(member)}{#if rank !== null}<span class="visually-hidden">
+                {app.nameOf(member)}{#if rank !== null}
+                  <span class="visually-hidden">
                     {t('copyRank', { rank })}
-                  </span>{/if}
+                  </span>
+                {/if}
               </span>
               <span class="facts">
                 <Badge {tone}><Icon aria-hidden="true" />{stateText}</Badge>

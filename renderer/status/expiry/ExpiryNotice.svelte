@@ -28,5 +28,7 @@
 
 {#if rule?.bucket === bucket && (rule.field ?? rule.afterS) !== undefined}
   {const shown = $derived(rule)}
-  <Later load={banner}>{#snippet children(RuleBanner)}<RuleBanner rule={shown} {use} />{/snippet}</Later>
+  <Later load={banner}>
+    {#snippet children(RuleBanner)}<RuleBanner rule={shown} {use} />{/snippet}
+  </Later>
 {/if}

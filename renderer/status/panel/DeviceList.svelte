@@ -41,7 +41,15 @@
 <section data-testid="status-devices">
   <h3>{t('devices')}</h3>
   <ul>
-    {#each showsAll ? others : others.slice(0, SHOWN_AT_FIRST) as { memberId, liveness, indirect, lastHeardMs, encryption } (memberId)}
+    {#each
+      showsAll ? others : others.slice(0, SHOWN_AT_FIRST) as {
+        memberId,
+        liveness,
+        indirect,
+        lastHeardMs,
+        encryption,
+      } (memberId)
+    }
       <li class="status-row">
         <span class={['name', { online: liveness === 'alive' }]}>{app.nameOf(memberId)}</span>
         <span class="fine-print">

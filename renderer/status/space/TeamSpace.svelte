@@ -46,9 +46,13 @@
             <td>{formatSize(current)}</td>
             <td>{formatSize(earlier)}</td>
             <td>
-              {#if trashItems === 0}{formatSize(trash)}{:else}<a href={hrefOf({ screen: 'trash', bucket })}>
+              {#if trashItems === 0}
+                {formatSize(trash)}
+              {:else}
+                <a href={hrefOf({ screen: 'trash', bucket })}>
                   {formatSize(trash)}
-                </a>{/if}
+                </a>
+              {/if}
             </td>
           </tr>
         {/each}
@@ -68,7 +72,10 @@
     <h2 id="{id}-largest">{t('largest')}</h2>
     <table aria-labelledby="{id}-largest">
       <thead>
-        <tr><th scope="col">{t('file')}</th><th scope="col">{t('size')}</th></tr>
+        <tr>
+          <th scope="col">{t('file')}</th>
+          <th scope="col">{t('size')}</th>
+        </tr>
       </thead>
       <tbody>
         {#each report.largest as { bucket, key, bytes: size } (keyId({ bucket, key }))}

@@ -11,7 +11,9 @@
 
 <label class="form-label">
   {label}
-  <select {...rest} bind:value>{@render children?.()}</select>
+  <select {...rest} bind:value>
+    {@render children?.()}
+  </select>
 </label>
 
 <style>

@@ -14,8 +14,15 @@
 
 <div class={['banner inline', tone]} role={tone === 'danger' ? 'alert' : 'status'} data-testid={testid}>
   <span class="icon" aria-hidden="true">
-    {#if icon}{@render icon()}{:else if tone === 'info' || tone === 'neutral'}<Info
-      />{:else if tone === 'danger'}<Unplug />{:else}<TriangleAlert />{/if}
+    {#if icon}
+      {@render icon()}
+    {:else if tone === 'info' || tone === 'neutral'}
+      <Info />
+    {:else if tone === 'danger'}
+      <Unplug />
+    {:else}
+      <TriangleAlert />
+    {/if}
   </span>
   <div class="text">{@render children()}</div>
   {#if actions}<div class="actions">{@render actions()}</div>{/if}

@@ -21,9 +21,11 @@
   aria-label={label}
   aria-hidden={label === undefined}
 ></span>
-{#if seconds > 0}<span class="seconds" aria-hidden="true" data-testid="seconds">
+{#if seconds > 0}
+  <span class="seconds" aria-hidden="true" data-testid="seconds">
     {t('seconds', { count: seconds })}
-  </span>{/if}
+  </span>
+{/if}
 
 <style>
   .spinner {

@@ -21,7 +21,8 @@
     aria-invalid={isInvalid}
     data-autofocus
     bind:value
-    {oninput}></textarea>
+    {oninput}
+  ></textarea>
 </label>
 
 <style>

@@ -24,10 +24,9 @@
       collisionPadding={12}
       data-testid="copies-popover"
     >
-      {#await import('../../status/copies/CopiesCard.svelte') then { default: CopiesCard }}<CopiesCard
-          bucket={entry.bucket}
-          entryKey={entry.key}
-        />{/await}
+      {#await import('../../status/copies/CopiesCard.svelte') then { default: CopiesCard }}
+        <CopiesCard bucket={entry.bucket} entryKey={entry.key} />
+      {/await}
     </Popover.Content>
   </Popover.Portal>
 </Popover.Root>

@@ -75,11 +75,9 @@
         <!-- The tables of the code pages are large, and few files need them. -->
         {#await import('../../client/charsets.ts') then { charsetChoices }}
           {const choices = $derived(charsetChoices(fromBase64(entry.current.value ?? '')))}
-          {#if choices.length > 0}<CharsetSelect
-              {choices}
-              chosen={entry.readAs?.charset ?? ''}
-              onChoose={choose}
-            />{/if}
+          {#if choices.length > 0}
+            <CharsetSelect {choices} chosen={entry.readAs?.charset ?? ''} onChoose={choose} />
+          {/if}
         {/await}
       {/if}
     {/snippet}

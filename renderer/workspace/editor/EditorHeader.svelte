@@ -53,12 +53,11 @@
     <a class="back" href={hrefOf({ screen: 'keys', bucket: entry.bucket })} aria-label={t('backToList')}>
       <ArrowLeft size={16} />
     </a>
-    {#if entry.key.includes('/') && !hasPathInTitle(entry)}<p
-        class="place truncate small-print"
-        data-testid="editor-place"
-      >
+    {#if entry.key.includes('/') && !hasPathInTitle(entry)}
+      <p class="place truncate small-print" data-testid="editor-place">
         {keyLocationText(entry)}
-      </p>{/if}
+      </p>
+    {/if}
     <p class="by inline-s small-print" data-testid="last-editor">
       {#if version !== null && writer !== null}
         {const name = $derived(authorName(version, entry.read?.siblings))}
@@ -68,7 +67,8 @@
             ? deletionText('deletedByRule')
             : entry.current === null
               ? t('deletedBy', { writer: name })
-              : name} · <RelativeTime at={version.writtenAt} />
+              : name}
+          · <RelativeTime at={version.writtenAt} />
         </span>
       {:else if entry.read !== null && !app.isReader}
         <span class="truncate">{t('notSavedYet')}</span>

@@ -176,12 +176,9 @@
 <div class="value pane-column">
   {#if isNote && !(app.isReader && note.isPage)}
     <div class="note-bar">
-      {#await noteBar() then { default: NoteBar }}<NoteBar
-          {entry}
-          {note}
-          readOnly={entry.readOnly}
-          onDo={run}
-        />{/await}
+      {#await noteBar() then { default: NoteBar }}
+        <NoteBar {entry} {note} readOnly={entry.readOnly} onDo={run} />
+      {/await}
     </div>
   {/if}
   <WithSidePanel {entry} onDo={run}>

@@ -18,9 +18,11 @@
   {const names = $derived(deletion.asked)}
   {const isOne = $derived(names.length === 1)}
   <ConfirmDialog
-    title={isOne
-      ? t('deleteOneTitle', { name: visibleTitle(names[0]?.key ?? '') })
-      : t('deleteManyTitle', { count: names.length })}
+    title={
+      isOne
+        ? t('deleteOneTitle', { name: visibleTitle(names[0]?.key ?? '') })
+        : t('deleteManyTitle', { count: names.length })
+    }
     description={t(isOne ? 'deleteOneText' : 'deleteManyText')}
     testid="delete-dialog"
     label={t('delete')}
@@ -42,9 +44,9 @@
         {names.length > NAMED_MAX ? t('namesAndMore', { names: listed, count: names.length - NAMED_MAX }) : listed}
       </p>
     {/if}
-    {#await import('../../content/outline/LinkingRowsNote.svelte').catch(() => null) then note}{#if note !== null}<note.default
-          items={names.map(({ bucket, key }) => ({ bucket, key }))}
-        />{/if}{/await}
+    {#await import('../../content/outline/LinkingRowsNote.svelte').catch(() => null) then note}
+      {#if note !== null}<note.default items={names.map(({ bucket, key }) => ({ bucket, key }))} />{/if}
+    {/await}
     {#snippet alternative()}
       {#if deletion.instead !== undefined && !deletion.busy}
         <Button variant="ghost" data-testid="delete-instead" onclick={() => deletion.doInstead()}>

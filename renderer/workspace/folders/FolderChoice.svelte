@@ -25,9 +25,11 @@
     onchange={({ currentTarget }) => app.router.go({ screen: 'keys', bucket: currentTarget.value })}
     data-testid="folder-choice"
   >
-    {#each [...new Set([...(app.buckets ?? []), bucket])] as name (name)}<option value={name}>
+    {#each [...new Set([...(app.buckets ?? []), bucket])] as name (name)}
+      <option value={name}>
         {visible(name === bucket && path !== '' ? `${folderName(name)}/${withSlashes(path)}` : folderName(name))}
-      </option>{/each}
+      </option>
+    {/each}
   </select>
 </label>
 

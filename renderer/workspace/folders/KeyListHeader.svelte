@@ -60,17 +60,20 @@
     {/if}
     <FolderChoice bucket={browser.bucket} path={browser.folder} />
     <h2 class="truncate">
-      {visibleFolder(browser.bucket)}{#if browser.folder !== ''}<span class="folder" data-testid="folder">
-          /{visibleTitle(browser.folder)}
-        </span>{/if}
+      {visibleFolder(browser.bucket)}{#if browser.folder !== ''}
+        <span class="folder" data-testid="folder">/{visibleTitle(browser.folder)}</span>
+      {/if}
     </h2>
-    {#if app.isPhone && !app.isReader}<PhotoButton
+    {#if app.isPhone && !app.isReader}
+      <PhotoButton
         onPhoto={(photos) =>
           uploads.add(
             { bucket: browser.bucket, folder: browser.folder },
             photos.map((file) => ({ file, path: titleForAddedFile(file) })),
-          )}
-      />{/if}
+          )
+        }
+      />
+    {/if}
     {#if !app.isReader}
       <IconButton
         label={t('newPage')}

@@ -102,10 +102,13 @@
   {@attach folder && dropInto(app.moves, { bucket: browser.bucket, key: folder.path })}
 >
   <span class="icon" title={kindLabel}>
-    {#if chosen === undefined || (!chosen && folder !== null)}<ThingIcon thing={kind} />{:else if chosen}<CircleCheck
-        size={16}
-        aria-hidden="true"
-      />{:else}<Circle size={16} aria-hidden="true" />{/if}<span class="visually-hidden">{kindLabel}</span>
+    {#if chosen === undefined || (!chosen && folder !== null)}
+      <ThingIcon thing={kind} />
+    {:else if chosen}
+      <CircleCheck size={16} aria-hidden="true" />
+    {:else}
+      <Circle size={16} aria-hidden="true" />
+    {/if}<span class="visually-hidden">{kindLabel}</span>
   </span>
   <span class="name truncate">{visible(name)}</span>
   {#if inConflict}

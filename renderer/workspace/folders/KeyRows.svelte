@@ -122,7 +122,9 @@
     {#snippet action()}<Button onclick={() => browser.setSearch('')}>{t('clearSearch')}</Button>{/snippet}
   </EmptyState>
 {:else if app.isReader}
-  <EmptyState title={t('emptyTitle')}>{#snippet icon()}<FolderOpen />{/snippet}</EmptyState>
+  <EmptyState title={t('emptyTitle')}>
+    {#snippet icon()}<FolderOpen />{/snippet}
+  </EmptyState>
 {:else}
   <EmptyState
     title={t(browser.folder === '' ? 'emptyTitle' : 'emptySubfolder')}
@@ -154,7 +156,7 @@
 {#if browser.embeddedPictureCount > 0}
   <p class="partial in-notes" data-testid="keys-in-notes">
     <Image size={14} aria-hidden="true" />
-    <span> {t('picturesInNotes', { count: browser.embeddedPictureCount })}</span>
+    <span>{t('picturesInNotes', { count: browser.embeddedPictureCount })}</span>
     <Button variant="ghost" data-testid="keys-pictures" onclick={() => (browser.withPictures = !browser.withPictures)}>
       {browser.withPictures ? t('hidePictures') : t('showPictures')}
     </Button>

@@ -100,9 +100,11 @@
       <option value="">{t('moveToNew')}</option>
       {#if app.copyTargets.length > 0}
         <optgroup label={t('otherTeams')}>
-          {#each app.copyTargets as team (team.id)}<option value={TEAM + team.id}>
+          {#each app.copyTargets as team (team.id)}
+            <option value={TEAM + team.id}>
               {visible(team.title ?? team.name ?? '')}
-            </option>{/each}
+            </option>
+          {/each}
         </optgroup>
       {/if}
     </SelectField>

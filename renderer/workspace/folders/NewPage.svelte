@@ -223,11 +223,9 @@
   </div>
   {#if kind === 'note'}
     <div class="note-bar" inert>
-      {#await noteBar() then { default: NoteBar }}<NoteBar
-          note={new NoteView()}
-          readOnly
-          onDo={() => undefined}
-        />{/await}
+      {#await noteBar() then { default: NoteBar }}
+        <NoteBar note={new NoteView()} readOnly onDo={() => undefined} />
+      {/await}
     </div>
   {/if}
   <div class={['sheet pane-column', kind === 'note' ? 'note-heading' : 'item-heading']}>
@@ -244,7 +242,8 @@
       aria-invalid={!isValid}
       data-testid="new-key-name"
       onkeydown={ontitlekey}
-      {@attach (field) => field.focus()}></textarea>
+      {@attach (field) => field.focus()}
+    ></textarea>
     <ErrorText error={titleError} small />
     {#if holder !== undefined}
       {const href = $derived(hrefOf({ screen: 'keys', ...holder }))}
@@ -259,12 +258,16 @@
     {/if}
     <button class="text pane-column" type="submit" data-testid="new-key-submit" onkeydown={ontextkey}>
       {typedText || t('startWriting', { kind })}
-      {#if template !== null}<span class="small-print" data-testid="new-key-template">
+      {#if template !== null}
+        <span class="small-print" data-testid="new-key-template">
           {t('template', { name: visible(titleOf(template.key)) })}
-        </span>{/if}
-      {#if fields.length > 0}<span class="small-print" data-testid="new-key-fields">
+        </span>
+      {/if}
+      {#if fields.length > 0}
+        <span class="small-print" data-testid="new-key-fields">
           {t('inheritedFields', { fields: fields.map(visible).join(', ') })}
-        </span>{/if}
+        </span>
+      {/if}
     </button>
   </div>
 </form>

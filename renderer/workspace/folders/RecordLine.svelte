@@ -27,9 +27,8 @@
 </script>
 
 {#each fields as field, at (field)}
-  {at > 0 ? ' · ' : ''}{visible(labels.label(field))}: <Value
-    view={truncateValueView(labels.view(field, values[field]), CHARS_MAX)}
-  />
+  {at > 0 ? ' · ' : ''}{visible(labels.label(field))}:
+  <Value view={truncateValueView(labels.view(field, values[field]), CHARS_MAX)} />
 {:else}
   {Object.keys(values).every((field) => labels.isBody(field)) ? line : ''}
 {/each}

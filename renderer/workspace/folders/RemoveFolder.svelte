@@ -30,10 +30,8 @@
   }
 </script>
 
-{#if !app.isPhone && app.createdFolders.all.includes(bucket)}<Button
-    variant="ghost"
-    data-testid="remove-folder"
-    onclick={() => void remove()}
-  >
+{#if !app.isPhone && app.createdFolders.all.includes(bucket)}
+  <Button variant="ghost" data-testid="remove-folder" onclick={() => void remove()}>
     {t('removeFolder')}
-  </Button>{/if}
+  </Button>
+{/if}

@@ -94,8 +94,10 @@
       onfocus={({ currentTarget }) => currentTarget.select()}
       data-testid="move-folder"
     />
-    {#if joinable !== null}<p>{t('joinFoldersText', { folder: visibleFolder(joinable) })}</p>
-      <ExpiryNotice bucket={joinable} />{/if}
+    {#if joinable !== null}
+      <p>{t('joinFoldersText', { folder: visibleFolder(joinable) })}</p>
+      <ExpiryNotice bucket={joinable} />
+    {/if}
   </form>
   {#snippet alternative()}
     {#if joinable !== null}

@@ -19,7 +19,10 @@
 <table data-testid="history-bytes">
   <thead>
     <tr>
-      <td></td><th scope="col">{t('size')}</th><th scope="col">{t('type')}</th><th scope="col">{t('fingerprint')}</th>
+      <td></td>
+      <th scope="col">{t('size')}</th>
+      <th scope="col">{t('type')}</th>
+      <th scope="col">{t('fingerprint')}</th>
     </tr>
   </thead>
   <tbody>
@@ -29,7 +32,9 @@
         {#if facts === null}
           <td colspan="3">{t('deletedValue')}</td>
         {:else}
-          <td>{formatSize(facts.bytes)}</td><td>{facts.contentType}</td><td class="hash">{facts.hash}</td>
+          <td>{formatSize(facts.bytes)}</td>
+          <td>{facts.contentType}</td>
+          <td class="hash">{facts.hash}</td>
         {/if}
       </tr>
     {/each}

@@ -33,9 +33,11 @@
     {const { path, before, after, isMerged } = $derived(field)}
     {const sentence = $derived(itemSentence(field))}
     <li>
-      {#if sentence === undefined}<span class="name">
+      {#if sentence === undefined}
+        <span class="name">
           {path === '' ? t('allOfIt') : changeLabel(field, labels)}
-        </span>{/if}
+        </span>
+      {/if}
       {#if sentence !== undefined}
         {sentence}
       {:else if labels.isBody(path)}

@@ -17,9 +17,11 @@
 </script>
 
 {#snippet shown(path: string, value: Json | undefined, absent: string)}
-  {#if value === undefined}<em class="small-print">{absent}</em>{:else}<ComparedValue
-      view={labels.view(path, value)}
-    />{/if}
+  {#if value === undefined}
+    <em class="small-print">{absent}</em>
+  {:else}
+    <ComparedValue view={labels.view(path, value)} />
+  {/if}
 {/snippet}
 
 <ul data-testid="history-fields">

@@ -107,11 +107,13 @@
     <Banner tone="warn" testid="history-unfinished">
       <strong>{t('notAllBack')}</strong>
       {t('notAllBackDetail')}
-      {#snippet actions()}{#if !app.isReader}
+      {#snippet actions()}
+        {#if !app.isReader}
           <Button busy={history.restoring} data-testid="history-go-on" onclick={() => void history.resume()}>
             {t('resume')}
           </Button>
-        {/if}{/snippet}
+        {/if}
+      {/snippet}
     </Banner>
   {:else if loaded?.history.merge !== undefined}
     {const writers = $derived(
@@ -120,11 +122,13 @@
     <Banner tone="info" testid="history-merged">
       {#snippet icon()}<GitMerge />{/snippet}
       <Message parts={t.rich('autoMerged', { names: formatNames([...writers]) })} />
-      {#snippet actions()}{#if !app.isReader}
+      {#snippet actions()}
+        {#if !app.isReader}
           <Button busy={history.restoring} data-testid="history-apart" onclick={() => void history.undoMerge()}>
             {t('takeApart')}
           </Button>
-        {/if}{/snippet}
+        {/if}
+      {/snippet}
     </Banner>
   {/if}
   {#if history.currentCount > 1 && !app.isReader}
@@ -135,13 +139,11 @@
   {#if loaded === null && history.query.error !== null}
     <EmptyState title={t('historyUnreadable')} text={history.query.error}>
       {#snippet icon()}<TriangleAlert />{/snippet}
-      {#snippet action()}<Button
-          busy={history.query.isLoading}
-          data-testid="history-retry"
-          onclick={() => void history.query.refresh()}
-        >
+      {#snippet action()}
+        <Button busy={history.query.isLoading} data-testid="history-retry" onclick={() => void history.query.refresh()}>
           {t('tryAgain')}
-        </Button>{/snippet}
+        </Button>
+      {/snippet}
     </EmptyState>
   {:else if loaded === null}
     <div class="loading"><Spinner label={t('loadingHistory')} /></div>
@@ -158,9 +160,8 @@
       <footer class="inline">
         <p class="keys small-print">
           <Message parts={t.rich('historyKeys')}>
-            {#snippet move()}<Kbd keys={['j']} /> <Kbd keys={['k']} />{/snippet}{#snippet restore()}<Kbd
-                keys={['r']}
-              />{/snippet}
+            {#snippet move()}<Kbd keys={['j']} /> <Kbd keys={['k']} />{/snippet}
+            {#snippet restore()}<Kbd keys={['r']} />{/snippet}
           </Message>
         </p>
         <Button

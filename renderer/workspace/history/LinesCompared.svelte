@@ -26,9 +26,15 @@
         <span class="text">
           <span class="visually-hidden">
             {WORDS[row.kind]}
-          </span>{#each row.parts as part, at (at)}{#if part.changed}<mark>
+          </span>{#each row.parts as part, at (at)}
+            {#if part.changed}
+              <mark>
                 {visibleText(part.text)}
-              </mark>{:else}{visibleText(part.text)}{/if}{/each}
+              </mark>
+            {:else}
+              {visibleText(part.text)}
+            {/if}
+          {/each}
         </span>
       </div>
     {/if}

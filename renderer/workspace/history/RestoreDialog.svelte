@@ -130,9 +130,11 @@
         data-testid="back-time"
       />
       <div class="button-row">
-        {#each AGO as [words, ms] (words)}<Button onclick={() => void back.preview(Date.now() - ms)}>
+        {#each AGO as [words, ms] (words)}
+          <Button onclick={() => void back.preview(Date.now() - ms)}>
             {words}
-          </Button>{/each}
+          </Button>
+        {/each}
       </div>
       {#if back.bulkEdits.length > 0}
         <ul class="many" aria-label={t('bulkEdits')}>
@@ -163,20 +165,19 @@
         <Message parts={summary} />
       </p>
       <ul>
-        {#each shown as { key, becomes } (key)}<li>
+        {#each shown as { key, becomes } (key)}
+          <li>
             <span class="name">{visibleTitle(key)}</span><span class="note small-print" data-testid="back-becomes">
               {visibleText(back.descriptions.get(key)?.(labels) ?? BECOMES[becomes])}
             </span>
-          </li>{/each}
+          </li>
+        {/each}
       </ul>
-      {#if back.found.length > shown.length}<button
-          type="button"
-          class="more"
-          data-testid="back-more"
-          onclick={showMore}
-        >
+      {#if back.found.length > shown.length}
+        <button type="button" class="more" data-testid="back-more" onclick={showMore}>
           {t('andMore', { count: back.found.length - shown.length })}
-        </button>{/if}
+        </button>
+      {/if}
     </div>
   {:else if back.phase === 'done'}
     <p role="status" data-testid="back-done">
@@ -224,9 +225,11 @@
         {t('confirmRestore')}
       </Button>
     {:else}
-      {#if canUndo && restored + columns.length > 0}<Button data-testid="back-undo" onclick={() => void back.undo()}>
+      {#if canUndo && restored + columns.length > 0}
+        <Button data-testid="back-undo" onclick={() => void back.undo()}>
           {t('undo')}
-        </Button>{/if}
+        </Button>
+      {/if}
       <Button variant="primary" data-testid="back-close" onclick={close}>{t('close')}</Button>
     {/if}
   {/snippet}

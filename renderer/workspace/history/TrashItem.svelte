@@ -45,7 +45,8 @@
   <div class="words">
     <span class="name truncate">{visibleTitle(row.key)}</span>
     <span class="by fine-print" title={writer === null ? undefined : writerText(writer)}>
-      {showsFolder ? `${visibleFolder(row.bucket)} · ` : ''}{row.expired === true ? deletionText('deletedByRule') : by} ·
+      {showsFolder ? `${visibleFolder(row.bucket)} · ` : ''}{row.expired === true ? deletionText('deletedByRule') : by}
+      ·
       <RelativeTime at={row.writtenAt} />
     </span>
   </div>

@@ -47,9 +47,7 @@
   </Virtualizer>
   {#if trash.hasMore}
     <p class="more small-print inline">
-      <span>
-        {t('scannedSoFar', { count: trash.seen })}{#if trash.error !== null}&nbsp;{trash.error}{/if}
-      </span>
+      <span>{t('scannedSoFar', { count: trash.seen })}{#if trash.error !== null}&nbsp;{trash.error}{/if}</span>
       <Button busy={trash.loading} data-testid="trash-more" onclick={() => void trash.loadMore()}>
         {t('lookFurther')}
       </Button>

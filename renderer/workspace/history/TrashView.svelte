@@ -133,7 +133,8 @@
         <select
           value={bucket ?? ''}
           onchange={({ currentTarget: { value } }) =>
-            app.router.go(value === '' ? { screen: 'trash' } : { screen: 'trash', bucket: value })}
+            app.router.go(value === '' ? { screen: 'trash' } : { screen: 'trash', bucket: value })
+          }
           data-testid="trash-folder"
         >
           <option value="">{t('allFolders')}</option>
@@ -141,13 +142,15 @@
         </select>
       </label>
     {/if}
-    {#if count > 0 && !app.isReader}<p class="keys">
+    {#if count > 0 && !app.isReader}
+      <p class="keys">
         <Message parts={t.rich('trashKeys')}>
-          {#snippet move()}<Kbd keys={['j']} /> <Kbd keys={['k']} />{/snippet}{#snippet undelete()}<Kbd
-              keys={['r']}
-            />{/snippet}{#snippet open()}<Kbd keys={['Enter']} />{/snippet}
+          {#snippet move()}<Kbd keys={['j']} /> <Kbd keys={['k']} />{/snippet}
+          {#snippet undelete()}<Kbd keys={['r']} />{/snippet}
+          {#snippet open()}<Kbd keys={['Enter']} />{/snippet}
         </Message>
-      </p>{/if}
+      </p>
+    {/if}
     {#if !app.isReader}
       <Button disabled={!canEmpty} data-testid="empty-trash" onclick={emptyShown}>{tSpace('emptyTrash')}</Button>
     {/if}
@@ -167,9 +170,11 @@
   {:else if trash.hasMore}
     <EmptyState title={t('nothingDeletedYet')} text={t('scannedWithMore', { count: trash.seen })}>
       {#snippet icon()}<Trash2 />{/snippet}
-      {#snippet action()}<Button data-testid="trash-more" onclick={() => void trash.loadMore()}>
+      {#snippet action()}
+        <Button data-testid="trash-more" onclick={() => void trash.loadMore()}>
           {t('lookFurther')}
-        </Button>{/snippet}
+        </Button>
+      {/snippet}
     </EmptyState>
   {:else}
     <EmptyState title={t('trashEmpty')} text={t('trashEmptyDetail')}>

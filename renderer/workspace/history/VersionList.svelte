@@ -30,9 +30,11 @@
 
 {#snippet move(dot: string)}
   {const label = $derived(history.moves.get(dot))}
-  {#if label !== undefined}<span class="moved fine-print" data-testid="history-moved">
+  {#if label !== undefined}
+    <span class="moved fine-print" data-testid="history-moved">
       <FolderInput size={13} aria-hidden="true" />{label}
-    </span>{/if}
+    </span>
+  {/if}
 {/snippet}
 
 {#snippet row(sitting: Sitting, version: Sibling)}
@@ -66,21 +68,24 @@
       <span class="who truncate fine-print" title={writerText(writer)}>
         {authorName(version, isExpanded ? sitting : [])}
       </span>
-      {#if version.origin === 'merged'}<span class="merged fine-print">
-          <GitMerge size={13} aria-hidden="true" />{t('mergedByItself')}
-        </span>{/if}
+      {#if version.origin === 'merged'}
+        <span class="merged fine-print"><GitMerge size={13} aria-hidden="true" />{t('mergedByItself')}</span>
+      {/if}
     {/if}
     {@render move(version.dot)}
-    {#if version.deleted}<span class="deleted fine-print">
-        <Trash2 size={13} aria-hidden="true" />{t('deletion')}
-      </span>{/if}
+    {#if version.deleted}
+      <span class="deleted fine-print"><Trash2 size={13} aria-hidden="true" />{t('deletion')}</span>
+    {/if}
     {#if save !== undefined}<ChangedFields {save} />{/if}
-    {#if canExpand}<span class="toggle fine-print" data-testid="history-expand">
-        {#if isExpanded}<ChevronDown size={14} aria-hidden="true" />{:else}<ChevronRight
-            size={14}
-            aria-hidden="true"
-          />{/if}{t('earlierInSitting', { count: sitting.length - 1 })}
-      </span>{/if}
+    {#if canExpand}
+      <span class="toggle fine-print" data-testid="history-expand">
+        {#if isExpanded}
+          <ChevronDown size={14} aria-hidden="true" />
+        {:else}
+          <ChevronRight size={14} aria-hidden="true" />
+        {/if}{t('earlierInSitting', { count: sitting.length - 1 })}
+      </span>
+    {/if}
   </div>
 {/snippet}
 

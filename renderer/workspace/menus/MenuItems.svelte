@@ -19,7 +19,9 @@
   <DropdownMenu.Item class="menu-item" data-testid={testidOf?.(id) ?? `menu-${id}`} onSelect={run}>
     <span class="icon">
       {#if Icon !== undefined}<Icon size={16} aria-hidden="true" />{/if}
-    </span>{label}{#if key !== undefined}<span class="key"><Kbd keys={[key]} /></span>{/if}
+    </span>{label}{#if key !== undefined}
+      <span class="key"><Kbd keys={[key]} /></span>
+    {/if}
   </DropdownMenu.Item>
 {/each}
 

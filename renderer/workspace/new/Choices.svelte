@@ -104,7 +104,9 @@
       {@render choice('folder', () => onName('folder'))}
       {@render choice('import', () => overlays.show('import'))}
     {/if}
-    {#if uploads.place !== null && (bucket === '' || (uploads.place.bucket === bucket && uploads.place.folder === path))}
+    {#if
+      uploads.place !== null && (bucket === '' || (uploads.place.bucket === bucket && uploads.place.folder === path))
+    }
       {@render choice('files', addFiles)}
     {/if}
   </div>

@@ -126,17 +126,17 @@
       {#each cells.slice(0, SHOWN_MAX) as { seen, column: changed, written } (`${seen.key}\n${changed}`)}
         <li>
           <span class="name truncate">{table.titleOf(seen)}</span><span class="value truncate">
-            <del>{previewText(seen, changed)}</del> → {previewText(
-              withRowFields(seen, new Map([[changed, written]])),
-              changed,
-            )}
+            <del>{previewText(seen, changed)}</del> →
+            {previewText(withRowFields(seen, new Map([[changed, written]])), changed)}
           </span>
         </li>
       {/each}
     </ul>
-    {#if cells.length > SHOWN_MAX}<p class="small-print">
+    {#if cells.length > SHOWN_MAX}
+      <p class="small-print">
         {t('andMore', { count: cells.length - SHOWN_MAX })}
-      </p>{/if}
+      </p>
+    {/if}
     {#if cells.length === 0 && plan.fault === null}<p class="small-print">{t('nothingChanges')}</p>{/if}
     {#if plan.leftOut > 0}<p class="small-print">{t('cellsSkipped', { count: plan.leftOut })}</p>{/if}
     {#if beyond > 0}<p class="small-print">{t('cellsOutside', { count: beyond })}</p>{/if}

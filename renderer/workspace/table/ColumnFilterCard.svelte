@@ -147,11 +147,9 @@
       {/each}
     </div>
   {:else}
-    {#if choices.length > SEARCHED_MIN}<Field
-        label={t('findValue')}
-        bind:value={query}
-        data-testid="filter-find"
-      />{/if}
+    {#if choices.length > SEARCHED_MIN}
+      <Field label={t('findValue')} bind:value={query} data-testid="filter-find" />
+    {/if}
     <ul>
       {#each found.slice(0, SHOWN_MAX) as { words, count } (words)}
         <li>
@@ -171,17 +169,21 @@
         </li>
       {/each}
     </ul>
-    {#if found.length > SHOWN_MAX}<p class="count small-print">
+    {#if found.length > SHOWN_MAX}
+      <p class="count small-print">
         {t('moreValues', { count: found.length - SHOWN_MAX })}
-      </p>{/if}
+      </p>
+    {/if}
   {/if}
   {#if filter !== undefined && isReversed(filter)}
     <p class="small-print" role="status">{t('rangeReversed')}</p>
     <Button data-testid="filter-swap" onclick={swapEnds}>{t('swapEnds')}</Button>
   {/if}
-  {#if filter !== undefined && !rule}<Button variant="ghost" data-testid="filter-clear" onclick={showAll}>
+  {#if filter !== undefined && !rule}
+    <Button variant="ghost" data-testid="filter-clear" onclick={showAll}>
       {t('clearFilter')}
-    </Button>{/if}
+    </Button>
+  {/if}
 </div>
 
 <style>

@@ -481,9 +481,11 @@
                 {fromColumn}
                 {toColumn}
                 active={index === mark.index ? mark.column : -1}
-                chosen={mark.isRange && index >= mark.area.top && index <= mark.area.bottom
-                  ? [mark.area.left, mark.area.right]
-                  : null}
+                chosen={
+                  mark.isRange && index >= mark.area.top && index <= mark.area.bottom
+                    ? [mark.area.left, mark.area.right]
+                    : null
+                }
                 isOpen={row.key === openKey}
                 marks={typing.marksIn(row)}
                 {idOf}
@@ -494,9 +496,11 @@
                 onPicked={(event) => (event === undefined ? scroller?.focus() : leaveCell(event))}
               />
             {/if}
-          </div>{/each}
+          </div>
+        {/each}
       </div>
-      {#if !app.isReader}<NewRow
+      {#if !app.isReader}
+        <NewRow
           bucket={table.bucket}
           title={table.titleColumn?.label ?? table.nameTitle}
           onAdd={add}
@@ -505,12 +509,15 @@
           onLeave={() => scroller?.focus()}
           {cellReady}
           bind:field={newName}
-        />{/if}
+        />
+      {/if}
       {#if lines.length > 0}
         <SumRow
-          label={table.shown.length < table.rows.length
-            ? t('rowsShown', { shown: table.shown.length, count: table.rows.length })
-            : t('rows', { count: table.rows.length })}
+          label={
+            table.shown.length < table.rows.length
+              ? t('rowsShown', { shown: table.shown.length, count: table.rows.length })
+              : t('rows', { count: table.rows.length })
+          }
           rows={table.loading ? [] : table.shown}
           columns={table.columns}
           rowIndex={rowCount}
@@ -523,9 +530,11 @@
   {#if hasNoMatches}
     <EmptyState title={t('noMatch')} text={t('noMatchText', { count: table.rows.length })}>
       {#snippet icon()}<SearchX />{/snippet}
-      {#snippet action()}<Button data-testid="show-all" onclick={() => table.showAll()}>
+      {#snippet action()}
+        <Button data-testid="show-all" onclick={() => table.showAll()}>
           {t('showAll')}
-        </Button>{/snippet}
+        </Button>
+      {/snippet}
     </EmptyState>
   {/if}
 </KeyMenu>

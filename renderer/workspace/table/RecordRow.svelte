@@ -176,7 +176,9 @@
           <span class="words truncate">
             <CellValue {view} {record} isActive={active === at} {lastPress} />
           </span><PeopleHere names={people} />
-        {:else}<CellValue {view} {record} isActive={active === at} {lastPress} />{/if}
+        {:else}
+          <CellValue {view} {record} isActive={active === at} {lastPress} />
+        {/if}
         {#if isEdited && editing.control === 'picker' && column.spec !== undefined}
           <CellPicker {table} {editing} spec={column.spec} {row} onClose={onPicked} />
         {/if}

@@ -32,9 +32,11 @@
 
 <footer class="inline small-print">
   <p class={hasTotal && !table.isLoose ? 'visually-hidden' : 'inline-s'} role="status" data-testid="table-count">
-    {#if table.rows.length > 0 || !table.loading}{isFiltered
+    {#if table.rows.length > 0 || !table.loading}
+      {isFiltered
         ? t('recordsShown', { shown: table.shown.length, count: table.rows.length })
-        : t('rows', { count: table.rows.length })}{/if}
+        : t('rows', { count: table.rows.length })}
+    {/if}
     {#if table.isLoose && table.shown.length > 0}· {t('similarShown')}{/if}
   </p>
   {#if isFiltered && !hasChosen && table.shown.length > 0 && !app.isPhone}
@@ -42,20 +44,28 @@
       <Table2 />{t('exportShown')}
     </Button>
   {/if}
-  {#if table.loading && table.rows.length > 0}<p class="inline-s"><Spinner />{t('loadingMore')}</p>{/if}
-  {#if table.others > 0}<p class="inline-s" data-testid="table-others">
+  {#if table.loading && table.rows.length > 0}
+    <p class="inline-s"><Spinner />{t('loadingMore')}</p>
+  {/if}
+  {#if table.others > 0}
+    <p class="inline-s" data-testid="table-others">
       {t('notRecords', { count: table.others })}
-    </p>{/if}
+    </p>
+  {/if}
   {#if table.hiddenColumns > 0}<p class="inline-s">{t('hiddenFields', { count: table.hiddenColumns })}</p>{/if}
-  {#if table.isTruncated}<p class="warn inline-s">
+  {#if table.isTruncated}
+    <p class="warn inline-s">
       <TriangleAlert size={14} aria-hidden="true" />{t('truncated', { count: LOADED_ROWS_MAX })}
-    </p>{/if}
+    </p>
+  {/if}
   {#if table.partial.length > 0}<p>{t('partial')}</p>{/if}
   {#if table.error !== null && table.rows.length > 0}
     <p class="warn inline-s"><TriangleAlert size={14} aria-hidden="true" />{t('stale', { reason: table.error })}</p>
     <Button onclick={() => void table.reload()}>{t('retry')}</Button>
   {/if}
-  {#if saved !== null}<div class="saved"><SavedBadge {saved} /></div>{/if}
+  {#if saved !== null}
+    <div class="saved"><SavedBadge {saved} /></div>
+  {/if}
 </footer>
 
 <style>

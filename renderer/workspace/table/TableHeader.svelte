@@ -45,9 +45,7 @@
     />
   </div>
   {#if !app.isReader}
-    <Button data-testid="new-key" title={t('newRecordTitle')} onclick={onNew}>
-      <Plus />{t('new')}
-    </Button>
+    <Button data-testid="new-key" title={t('newRecordTitle')} onclick={onNew}><Plus />{t('new')}</Button>
   {/if}
   {#if !(app.isPhone && app.isReader)}
     <BucketMenu bucket={table.bucket} isTable />

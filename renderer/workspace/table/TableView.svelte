@@ -205,9 +205,12 @@
     />
   {:else if app.isReader}
     <EmptyState title={t('noRecords')}>
-      {#snippet icon()}<Table2 />{/snippet}{#snippet action()}<Button onclick={() => folder.choose('list')}>
+      {#snippet icon()}<Table2 />{/snippet}
+      {#snippet action()}
+        <Button onclick={() => folder.choose('list')}>
           {t('showList')}
-        </Button>{/snippet}
+        </Button>
+      {/snippet}
     </EmptyState>
   {:else}
     <EmptyState title={t('noRecords')} text={t(table.others === 0 ? 'noRecordsText' : 'noRecordsBesideNotes')}>
@@ -239,29 +242,26 @@
           ? t('selected', { count: records.count })
           : t('selectedWithSum', { count: records.count, sum: records.sum })}
       </p>
-      {#if !app.isPhone}<Button
-          variant="ghost"
-          data-testid="save-chosen"
-          onclick={() => app.overlays.showExport('xlsx', records.keys)}
-        >
+      {#if !app.isPhone}
+        <Button variant="ghost" data-testid="save-chosen" onclick={() => app.overlays.showExport('xlsx', records.keys)}>
           {t('exportSelected')}
-        </Button>{/if}
-      {#if !app.isReader}{#if !app.isPhone}<IconButton
-            label={t('printLabels')}
-            data-testid="many-labels"
-            onclick={printLabels}
-          >
+        </Button>
+      {/if}
+      {#if !app.isReader}
+        {#if !app.isPhone}
+          <IconButton label={t('printLabels')} data-testid="many-labels" onclick={printLabels}>
             <QrCode />
-          </IconButton>{/if}
+          </IconButton>
+        {/if}
         <Button data-testid="many-open" onclick={() => records.change()}>{t('changeAll')}</Button>
-        {#if !app.isPhone}<Button
-            data-testid="many-back"
-            onclick={() => app.overlays.showRestore(bucket, records.keys)}
-          >
+        {#if !app.isPhone}
+          <Button data-testid="many-back" onclick={() => app.overlays.showRestore(bucket, records.keys)}>
             {t('restoreSelected')}
-          </Button>{/if}
+          </Button>
+        {/if}
         <Button data-testid="many-move" onclick={() => records.move()}>{t('move')}</Button>
-        <Button data-testid="many-delete" onclick={() => records.delete(false)}>{t('delete')}</Button>{/if}
+        <Button data-testid="many-delete" onclick={() => records.delete(false)}>{t('delete')}</Button>
+      {/if}
     </TableBar>
   {/if}
   <TableFoot
@@ -289,11 +289,9 @@
 {/if}
 {#if !app.isReader}
   {#if hasLoaded && table.rows.length === 0 && openKey === undefined}<FirstPaste {session} {records} />{/if}
-  {#if records.newRow !== null}<NewRowDialog
-      {records}
-      request={records.newRow}
-      label={table.columns[0]?.label ?? table.nameTitle}
-    />{/if}
+  {#if records.newRow !== null}
+    <NewRowDialog {records} request={records.newRow} label={table.columns[0]?.label ?? table.nameTitle} />
+  {/if}
   {#if records.pasteOffer.open !== null}<PasteOfferDialog offer={records.pasteOffer.open} />{/if}
   <ColumnDialogs onLeave={() => scroller?.focus()} />
 {/if}

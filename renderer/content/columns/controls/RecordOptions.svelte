@@ -63,9 +63,11 @@
   onCommit={commit}
 >
   {#snippet option({ value, title, detail, isNew })}
-    {#if isNew}{t('createRow', { text: visible(value) })}{:else}{title === undefined
-        ? visibleTitle(value)
-        : visible(title)}{/if}
+    {#if isNew}
+      {t('createRow', { text: visible(value) })}
+    {:else}
+      {title === undefined ? visibleTitle(value) : visible(title)}
+    {/if}
     {#if detail !== undefined}<span class="small-print">{visibleText(detail)}</span>{/if}
   {/snippet}
 </OptionList>

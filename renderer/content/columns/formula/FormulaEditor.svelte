@@ -157,7 +157,8 @@
     onkeyup={followCaret}
     onclick={followCaret}
     onselectionchange={followCaret}
-    onblur={() => (moved = -1)}></textarea>
+    onblur={() => (moved = -1)}
+  ></textarea>
   <FormulaResult
     id="{id}-result"
     {text}

@@ -56,14 +56,16 @@
           <span>{formatTimestamp(version.writtenAt, app.clock.nowMs)} · {formatSize(siblingSizeOf(version))}</span>
         </p>
         <OpenVersion {name} {version} describedBy="{id}-{index}" />
-        {#if canResolve}<Button
+        {#if canResolve}
+          <Button
             data-testid="choose-version"
             aria-describedby="{id}-{index}"
             disabled={resolve.isBusy}
             onclick={() => void resolve.run(() => choose(version))}
           >
             {t('choose')}
-          </Button>{/if}
+          </Button>
+        {/if}
       </li>
     {/each}
     {#if canResolve && versions.length > 1}

@@ -25,7 +25,9 @@
   {#if places.length > 0}
     <p>{t('plainPlaces')}</p>
     <ul>
-      {#each places as { path }, index (index)}<li><code>{visible(path)}</code></li>{/each}
+      {#each places as { path }, index (index)}
+        <li><code>{visible(path)}</code></li>
+      {/each}
     </ul>
   {/if}
 </div>

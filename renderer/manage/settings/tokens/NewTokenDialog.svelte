@@ -88,11 +88,16 @@
       rows={format === 'token' ? 3 : 9}
       value={text}
       aria-label={t('textToCopy')}
-      data-testid="token-text"></textarea>
+      data-testid="token-text"
+    ></textarea>
     <p class="small-print">
-      {#if format !== 'token'}{t(format === 'servers' ? 'pasteVsCode' : 'paste')}
-      {:else if address === undefined}{t('noHttp')}
-      {:else}{t('sendTo', { address })}{/if}
+      {#if format !== 'token'}
+        {t(format === 'servers' ? 'pasteVsCode' : 'paste')}
+      {:else if address === undefined}
+        {t('noHttp')}
+      {:else}
+        {t('sendTo', { address })}
+      {/if}
     </p>
   {/if}
   {#snippet footer()}

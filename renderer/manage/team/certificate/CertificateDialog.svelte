@@ -82,9 +82,11 @@
       />
       <Field label={t('certFile')} hint={t('certFileHint')} bind:value={certFile} />
       <Field label={t('keyFile')} hint={t('keyFileHint')} bind:value={keyFile} />
-      {#if saving.error}<div {@attach (element) => element.scrollIntoView({ block: 'nearest' })}>
+      {#if saving.error}
+        <div {@attach (element) => element.scrollIntoView({ block: 'nearest' })}>
           <ErrorText error={saving.error} />
-        </div>{/if}
+        </div>
+      {/if}
     </form>
     {#snippet alternative()}
       {#if tls.enabled}<Button onclick={() => (isSwitchingOff = true)}>{t('askOff')}</Button>{/if}

@@ -57,7 +57,9 @@
       </div>
     {/if}
   </header>
-  <ul aria-label={name}>{@render children()}</ul>
+  <ul aria-label={name}>
+    {@render children()}
+  </ul>
 </li>
 
 <style>

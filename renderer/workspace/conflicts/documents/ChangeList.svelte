@@ -62,7 +62,9 @@
     </li>
   {/each}
 </ol>
-{#if changes.length > limit}<div><Button onclick={showMore}>{t('more')}</Button></div>{/if}
+{#if changes.length > limit}
+  <div><Button onclick={showMore}>{t('more')}</Button></div>
+{/if}
 
 <style>
   ol {

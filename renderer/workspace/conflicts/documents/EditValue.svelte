@@ -24,9 +24,11 @@
 
 {#snippet paragraph(tag: 'ins' | 'del', text: string, other: string)}
   <p class={{ muted: tag === 'del' }} dir="auto">
-    {#each wordDiff(other, text) as part, at (at)}<svelte:element this={part.changed ? tag : 'span'}>
+    {#each wordDiff(other, text) as part, at (at)}
+      <svelte:element this={part.changed ? tag : 'span'}>
         {visibleText(part.text)}
-      </svelte:element>{/each}
+      </svelte:element>
+    {/each}
   </p>
 {/snippet}
 

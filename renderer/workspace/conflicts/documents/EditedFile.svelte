@@ -20,7 +20,9 @@
       {#snippet children(preview)}
         <FilePreview {name} {column} label={merge.names[index + 1] ?? ''} />
         {@render preview(index)}
-        {#if version !== undefined}<div><OpenVersion {name} {version} /></div>{/if}
+        {#if version !== undefined}
+          <div><OpenVersion {name} {version} /></div>
+        {/if}
       {/snippet}
     </Documents>
   {/key}

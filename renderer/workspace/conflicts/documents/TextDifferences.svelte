@@ -41,9 +41,15 @@
               <p class="small-print"><i>{t('nothing')}</i></p>
             {:else}
               <p class="text" dir="auto">
-                {#each parts[index] ?? [] as { text, changed }, at (at)}{#if changed}<mark>
+                {#each parts[index] ?? [] as { text, changed }, at (at)}
+                  {#if changed}
+                    <mark>
                       {visibleText(text)}
-                    </mark>{:else}{visibleText(text)}{/if}{/each}
+                    </mark>
+                  {:else}
+                    {visibleText(text)}
+                  {/if}
+                {/each}
               </p>
             {/if}
           </div>
@@ -52,7 +58,9 @@
     </li>
   {/each}
 </ol>
-{#if differences.length > limit}<div><Button onclick={showMore}>{t('more')}</Button></div>{/if}
+{#if differences.length > limit}
+  <div><Button onclick={showMore}>{t('more')}</Button></div>
+{/if}
 
 <style>
   h2 {

@@ -54,9 +54,9 @@
     {const typed = $derived(merge.unplaced.map(({ text }) => text).join('\n'))}
     <Banner tone="warn" testid="merge-unplaced">
       {t('unplaced')}
-      {#each merge.unplaced as { label, text }, index (index)}<p>
-          <strong>{label}:</strong> <span>{text}</span>
-        </p>{/each}
+      {#each merge.unplaced as { label, text }, index (index)}
+        <p><strong>{label}:</strong> <span>{text}</span></p>
+      {/each}
       {#snippet actions()}
         <Button onclick={() => void copySourceAndNotify(typed, t('copied'), t('copyFailed'))}>{t('copy')}</Button>
         <Button variant="ghost" onclick={() => merge.dismissUnplaced()}>{t('dismiss')}</Button>
@@ -68,9 +68,11 @@
     <Banner tone="info" testid="merge-draft">
       {merge.draftLost > 0 ? t('draftPartlyKept', { count: merge.draftLost }) : t('draftKept')}
       {#snippet actions()}
-        {#if merge.touched}<Button data-testid="merge-start-over" onclick={() => merge.startOver()}>
+        {#if merge.touched}
+          <Button data-testid="merge-start-over" onclick={() => merge.startOver()}>
             {t('startOver')}
-          </Button>{/if}
+          </Button>
+        {/if}
         <Button variant="ghost" onclick={() => (merge.draftRestored = false)}>{t('dismiss')}</Button>
       {/snippet}
     </Banner>

@@ -64,9 +64,9 @@
     <span role="status" data-testid="merge-progress">
       {plan === null
         ? (combine.progress ?? t('resolvedOfTotal', { count: resolved, total: questions }))
-        : t('allDecided')}{#if showsAutomatic}<span class="small-print">
-          , {t('autoMergedCount', { count: automatic })}
-        </span>{/if}
+        : t('allDecided')}{#if showsAutomatic}
+        <span class="small-print">, {t('autoMergedCount', { count: automatic })}</span>
+      {/if}
     </span>
     {#if plan === null && questions > 1}
       <IconButton label={t('nextQuestionTitle')} data-testid="merge-question" onclick={onQuestion}>

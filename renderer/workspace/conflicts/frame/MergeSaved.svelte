@@ -30,9 +30,9 @@
     <strong>{t(saved?.hereOnly === true ? 'savedLocally' : 'saved')}</strong>
     {#if saved?.hereOnly === true}{t('othersGetItLater')}{/if}
     {#if saved !== null && saved.others > 0}{t('newVersionWaits')}{/if}
-    {#if saved !== null && saved.newKeys.length > 0}{t('keptAsWell', {
-        names: saved.newKeys.map(({ key }) => visibleTitle(key)).join(', '),
-      })}{/if}
+    {#if saved !== null && saved.newKeys.length > 0}
+      {t('keptAsWell', { names: saved.newKeys.map(({ key }) => visibleTitle(key)).join(', ') })}
+    {/if}
   </p>
   <Button data-testid="merge-undo-save" busy={merge.phase === 'undoing'} onclick={() => merge.undoSave()}>
     <Undo2 aria-hidden="true" />{t('undo')}

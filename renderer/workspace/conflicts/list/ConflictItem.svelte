@@ -56,10 +56,9 @@
       {t('justMerged')}
     {:else}
       <span class="truncate" data-testid="conflict-asked">
-        {#each known.questions.slice(0, QUESTIONS_MAX) as question, at (question.id)}{at > 0 ? ' · ' : ''}<OpenQuestion
-            model={known.model}
-            {question}
-          />{/each}
+        {#each known.questions.slice(0, QUESTIONS_MAX) as question, at (question.id)}
+          {at > 0 ? ' · ' : ''}<OpenQuestion model={known.model} {question} />
+        {/each}
       </span>
       {#if known.questions.length > 1}
         <span class="count fine-print">{t('questionCount', { count: known.questions.length })}</span>

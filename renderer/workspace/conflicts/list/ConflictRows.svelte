@@ -136,9 +136,9 @@
         <label>
           <input
             type="checkbox"
-            aria-label={row
-              ? t('selectItem', { name: queue.titleOf(row) })
-              : t('selectGroup', { name: visibleFolder(bucket) })}
+            aria-label={
+              row ? t('selectItem', { name: queue.titleOf(row) }) : t('selectGroup', { name: visibleFolder(bucket) })
+            }
             checked={selection === 'all'}
             indeterminate={selection === 'some'}
             {tabindex}

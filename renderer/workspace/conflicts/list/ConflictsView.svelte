@@ -99,9 +99,9 @@
       <div class="words">
         <h2>
           {t('title')}
-          {#if count > 0}<span class="count" data-testid="conflict-count">
-              {count.toLocaleString()}{queue.hasMore ? '+' : ''}
-            </span>{/if}
+          {#if count > 0}
+            <span class="count" data-testid="conflict-count">{count.toLocaleString()}{queue.hasMore ? '+' : ''}</span>
+          {/if}
         </h2>
         {#if count > 0}<p class="small-print">{t('versionsKept')}</p>{/if}
         {#if !app.isPhone}<RecentAutoMerges />{/if}

@@ -189,9 +189,11 @@
         <Chevron size={14} aria-hidden="true" />{t('combine')}
         {#if choice?.take === 'phrases' && openCount === 0}<Check size={14} aria-hidden="true" />{/if}
       </button>
-      {#if choice?.take === 'phrases' && openCount > 0}<span class="left">
+      {#if choice?.take === 'phrases' && openCount > 0}
+        <span class="left">
           {t('changesLeft', { count: openCount })}
-        </span>{/if}
+        </span>
+      {/if}
     </div>
     {#if isOpen}
       <div class={['sentence', { chosen: choice?.take === 'phrases' && openCount === 0 }]} dir="auto">
@@ -203,9 +205,9 @@
                   <tr>
                     {#each row.in.filter((cell) => typeof cell !== 'string') as cell (cell)}
                       <svelte:element this={cell.tag}>
-                        {#each plainTextOf(cell.in).split(SLOT) as text, at (at)}{#if at % 2 === 0}{text}{:else}{@render phrase(
-                              Number(text),
-                            )}{/if}{/each}
+                        {#each plainTextOf(cell.in).split(SLOT) as text, at (at)}
+                          {#if at % 2 === 0}{text}{:else}{@render phrase(Number(text))}{/if}
+                        {/each}
                       </svelte:element>
                     {/each}
                   </tr>
@@ -218,8 +220,9 @@
             {const startsLine = $derived(
               phrases[index - 1]?.wordings.some((wording) => wording.endsWith('\n')) ?? true,
             )}
-            <span class="shared" {@attach drawn(partsOf(text, startsLine))}
-            ></span>{#if index < phrases.length}{@render phrase(index)}{/if}
+            <span class="shared" {@attach drawn(partsOf(text, startsLine))}></span>{#if index < phrases.length}
+              {@render phrase(index)}
+            {/if}
           {/each}
         {/if}
       </div>

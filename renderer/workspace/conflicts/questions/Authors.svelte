@@ -30,9 +30,11 @@
       {#each [...new Set(authors.map(writerShort))].slice(0, 2) as name (name)}<Avatar {name} size="small" />{/each}
       <span>{label}</span>
     </span>
-    {#if showsTime && at !== undefined}<time class="fine-print" datetime={at}>
+    {#if showsTime && at !== undefined}
+      <time class="fine-print" datetime={at}>
         {formatTimestamp(at, app.clock.nowMs)}
-      </time>{/if}
+      </time>
+    {/if}
   </span>
 {/each}
 

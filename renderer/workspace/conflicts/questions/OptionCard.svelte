@@ -49,7 +49,9 @@
         <span class="by small-print"><Authors {columns} question={merge.questionOf(name)} showsTime /></span>
       {/if}
     </span>
-    {#if shortcut !== undefined}<span class="shortcut" aria-hidden="true"><Kbd keys={[String(shortcut)]} /></span>{/if}
+    {#if shortcut !== undefined}
+      <span class="shortcut" aria-hidden="true"><Kbd keys={[String(shortcut)]} /></span>
+    {/if}
   </label>
   {#if actions}<div class="actions button-row">{@render actions()}</div>{/if}
 </div>

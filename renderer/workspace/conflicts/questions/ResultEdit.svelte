@@ -173,7 +173,8 @@
       {onkeydown}
       onbeforeinput={onUndoRedo}
       onfocus={() => (editing = true)}
-      {onblur}></textarea>
+      {onblur}
+    ></textarea>
     {#if column?.control === 'calendar'}
       <CalendarButton bind:this={calendar} day={dayPart(date)} onPick={(day) => type(day && day + time)} />
     {/if}
@@ -192,9 +193,13 @@
   >
     {#if choice?.take === 'edit'}
       <span class="visually-hidden">{t('editResult', { label })}</span>
-      {#if cell === undefined}{t('resultInvalid')}{:else if isItem}<ComparedValue
-          view={{ shape: 'text', text }}
-        />{:else}<ValueText {decision} {cell} absentWords={t('empty')} />{/if}
+      {#if cell === undefined}
+        {t('resultInvalid')}
+      {:else if isItem}
+        <ComparedValue view={{ shape: 'text', text }} />
+      {:else}
+        <ValueText {decision} {cell} absentWords={t('empty')} />
+      {/if}
     {:else}
       {t(large ? 'anotherText' : 'anotherValue')}
     {/if}

@@ -43,9 +43,15 @@
 {:else}
   <span class="value" dir="auto">
     {#if parts.some((part) => !part.changed && part.text.trim() !== '')}
-      {#each parts as part, index (index)}{#if part.changed}<ins>
+      {#each parts as part, index (index)}
+        {#if part.changed}
+          <ins>
             {visibleText(part.text)}
-          </ins>{:else}{visibleText(part.text)}{/if}{/each}
+          </ins>
+        {:else}
+          {visibleText(part.text)}
+        {/if}
+      {/each}
     {:else if isChanged && marksWhole && view.shape !== 'chips' && view.shape !== 'person'}
       <ins class="whole"><Value view={short} /></ins>
     {:else}

@@ -10,9 +10,13 @@
   const parts = $derived(visibleText(text.slice(0, CHARS_MAX)).split(UNDECIDED));
 </script>
 
-{#each parts as part, index (index)}{#if index > 0}<mark>
+{#each parts as part, index (index)}
+  {#if index > 0}
+    <mark>
       {t('undecided')}
-    </mark>{/if}{part}{/each}{#if text.length > CHARS_MAX}…{/if}
+    </mark>
+  {/if}{part}
+{/each}{#if text.length > CHARS_MAX}…{/if}
 
 <style>
   mark {

@@ -72,7 +72,9 @@
     </p>
     {#if !app.isReader && edit === undefined}
       <span class="tools">
-        {#if isMine}<IconButton label={t('edit')} onclick={beginEdit}><Pencil /></IconButton>{/if}
+        {#if isMine}
+          <IconButton label={t('edit')} onclick={beginEdit}><Pencil /></IconButton>
+        {/if}
         {#if isMine || app.isAdmin}
           <!-- The second click of a double click would hit the next comment. -->
           <IconButton label={t('delete')} onclick={({ detail }) => detail <= 1 && onDelete()}><Trash2 /></IconButton>

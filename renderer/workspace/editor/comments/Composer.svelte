@@ -119,7 +119,8 @@
     {oninput}
     {onkeydown}
     onkeyup={closeIfMoved}
-    onclick={closeIfMoved}></textarea>
+    onclick={closeIfMoved}
+  ></textarea>
   {#if offer !== null}
     <ul {id} class="outlined" role="listbox" aria-label={t('mention')}>
       {#each options as name, at (name)}
@@ -140,9 +141,9 @@
   {/if}
   <ErrorText
     small
-    error={isTooLong
-      ? t('tooLong', { max: COMMENT_CHARS_MAX, count })
-      : send.error && t('notSent', { reason: send.error })}
+    error={
+      isTooLong ? t('tooLong', { max: COMMENT_CHARS_MAX, count }) : send.error && t('notSent', { reason: send.error })
+    }
   />
   <div class="tools inline-s">
     {#if names.length > 0}

@@ -86,7 +86,9 @@
   {#if first === undefined}
     <p class="status fine-print"><i>{t('deleted')}</i></p>
   {:else}
-    <ol>{@render commentItem(first)}</ol>
+    <ol>
+      {@render commentItem(first)}
+    </ol>
   {/if}
   <div class="replies">
     {#if replies.length > 0}

@@ -308,13 +308,11 @@
                 <X />
               </IconButton>
             </div>
-            {#if link.found.ambiguous.includes(FRESH_ID)}<p
-                class="fine-print"
-                role="status"
-                {@attach keepComposerInView}
-              >
+            {#if link.found.ambiguous.includes(FRESH_ID)}
+              <p class="fine-print" role="status" {@attach keepComposerInView}>
                 {t('ambiguous')}
-              </p>{/if}
+              </p>
+            {/if}
           {/if}
           <Composer
             bind:this={composer}

@@ -167,9 +167,11 @@
         data-testid="hide-done"
         onclick={() => (form.hidesDone = !form.hidesDone)}
       >
-        {#if form.hidesDone}<Eye aria-hidden="true" />{t('showDone')}{:else}<EyeOff aria-hidden="true" />{t(
-            'hideDone',
-          )}{/if}
+        {#if form.hidesDone}
+          <Eye aria-hidden="true" />{t('showDone')}
+        {:else}
+          <EyeOff aria-hidden="true" />{t('hideDone')}
+        {/if}
       </Button>
       {#if !app.isReader}
         <Button variant="ghost" disabled={readOnly} data-testid="remove-done" onclick={clearDone}>
@@ -212,7 +214,8 @@
         oninput={add}
         oncompositionend={add}
         onkeydown={onadderkey}
-        onpaste={pasteItems}></textarea>
+        onpaste={pasteItems}
+      ></textarea>
     </div>
   {/if}
   {#if items.length === 0 && !readOnly}

@@ -190,12 +190,13 @@
         form.edit(`text ${item.key}`, (source) => setItemText(source, item.key, typed), true);
       }}
       onkeydown={onfieldkey}
-      onpaste={(event) => onPaste(event, caretIn(event.currentTarget))}></textarea>
+      onpaste={(event) => onPaste(event, caretIn(event.currentTarget))}
+    ></textarea>
     <RemoteInput {isRemoved} beside={remoteValuesOf(mark, mark?.text, hasFocus)} />
   </div>
   {#if item.more.length > 0}
     <span class="more fine-print" title={t('extraFieldsTitle', { names: item.more.join(', ') })}>
-      +{item.more.length}<span class="visually-hidden"> {t('extraFields', { names: item.more.join(', ') })}</span>
+      +{item.more.length}<span class="visually-hidden">{t('extraFields', { names: item.more.join(', ') })}</span>
     </span>
   {/if}
   {#if !readOnly}

@@ -147,7 +147,8 @@
     readonly={readOnly}
     oninput={(event) => write(JSON.stringify(fromField(event.currentTarget.value, field.text)))}
     onpaste={(event) => attachFiles(event, event.clipboardData)}
-    ondrop={(event) => attachFiles(event, event.dataTransfer)}></textarea>
+    ondrop={(event) => attachFiles(event, event.dataTransfer)}
+  ></textarea>
   <FieldLinks text={field.text} />
   <FieldPicture text={field.text} record={form.entry} />
 {:else if kind.control === 'line' || kind.control === 'calendar'}
@@ -185,9 +186,11 @@
         <CalendarDays size={15} aria-hidden="true" />
       </button>
     {/if}
-    {#if formatted !== undefined}<span class="formatted truncate" data-testid="column-formatted">
+    {#if formatted !== undefined}
+      <span class="formatted truncate" data-testid="column-formatted">
         <Value view={formatted} />
-      </span>{/if}
+      </span>
+    {/if}
   </div>
 {:else if kind.control === 'switch'}
   <label class="flag">
@@ -213,7 +216,8 @@
     spellcheck="false"
     {@attach syncText(held?.typed ?? toField(remoteText ?? field.written))}
     readonly={readOnly}
-    oninput={(event) => writeJson(event.currentTarget.value)}></textarea>
+    oninput={(event) => writeJson(event.currentTarget.value)}
+  ></textarea>
 {/if}
 <RemoteInput {isRemoved} beside={remoteValuesOf(mark, mark?.field && inputOf(mark.field), hasFocus)} />
 

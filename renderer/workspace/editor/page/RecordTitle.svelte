@@ -79,7 +79,8 @@
     oninput={(event) => write(event.currentTarget.value)}
     onblur={() => entry.endUndoStep()}
     onbeforeinput={undoOrRedo}
-    {onkeydown}></textarea>
+    {onkeydown}
+  ></textarea>
 {/if}
 <DisputedLink {entry} field={spec.field} label={visible(spec.label)} />
 

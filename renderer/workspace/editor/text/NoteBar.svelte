@@ -155,7 +155,8 @@
   {:else}
     <p class="small-print">{t('sourceShown')}</p>
   {/if}
-  {#if entry !== undefined}<button
+  {#if entry !== undefined}
+    <button
       class="inline-s quiet-button"
       type="button"
       aria-pressed={!note.isPage}
@@ -166,7 +167,8 @@
       onclick={() => note.show(!note.isPage)}
     >
       <CodeXml size={16} aria-hidden="true" /><span>{t('source')}</span>
-    </button>{/if}
+    </button>
+  {/if}
 </div>
 
 <style>

@@ -224,7 +224,9 @@
 <div class={['text', { whole: body === undefined }]} {@attach codemirror}>
   {#if body === undefined}
     <div class="heading" {@attach (heading) => editor?.setHeading(heading)}>
-      {#if languageOf(entry.contentType) === 'markdown'}<div class="note-heading"><TitleField {entry} /></div>{/if}
+      {#if languageOf(entry.contentType) === 'markdown'}
+        <div class="note-heading"><TitleField {entry} /></div>
+      {/if}
     </div>
   {/if}
 </div>

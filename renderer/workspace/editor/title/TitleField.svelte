@@ -87,15 +87,13 @@
 
 {#if typed === null || app.isReader}
   <h2 class="page-title" dir="auto" title={visible(shown)}>
-    {#if canRename}<button
-        type="button"
-        title={t('renameHint')}
-        data-page-title
-        data-testid="title"
-        onclick={() => void begin()}
-      >
+    {#if canRename}
+      <button type="button" title={t('renameHint')} data-page-title data-testid="title" onclick={() => void begin()}>
         <span class="line-clamp">{visible(shown)}</span>
-      </button>{:else}<span class="line-clamp">{visible(shown)}</span>{/if}
+      </button>
+    {:else}
+      <span class="line-clamp">{visible(shown)}</span>
+    {/if}
   </h2>
 {:else}
   <textarea
@@ -109,7 +107,8 @@
     aria-label={t('title')}
     autocomplete="off"
     spellcheck="false"
-    data-testid="title-edit"></textarea>
+    data-testid="title-edit"
+  ></textarea>
 {/if}
 
 <style>

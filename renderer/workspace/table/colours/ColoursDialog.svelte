@@ -117,9 +117,11 @@
               <RuleMark rule={{ name, colour: draft.colour }} />
               <span class="small-print truncate">{t('matches', { count })}</span>
             </button>
-            {#if at > 0}<IconButton label={t('moveUp', { name })} onclick={() => moveUp(at)}>
+            {#if at > 0}
+              <IconButton label={t('moveUp', { name })} onclick={() => moveUp(at)}>
                 <ArrowUp />
-              </IconButton>{/if}
+              </IconButton>
+            {/if}
             <IconButton label={t('remove', { name })} onclick={() => remove(at)}><Trash2 /></IconButton>
           </div>
           {#if at === expanded}<RuleFields {table} {draft} onChange={(changes) => change(draft, changes)} />{/if}

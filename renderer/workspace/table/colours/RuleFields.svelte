@@ -61,9 +61,11 @@
         bind:value={() => draft.formula, (formula) => onChange({ formula })}
         data-testid="rule-condition"
       >
-        {#each conditionsOf(table, column) as { label, formula } (formula)}<option value={formula}>
+        {#each conditionsOf(table, column) as { label, formula } (formula)}
+          <option value={formula}>
             {label}
-          </option>{/each}
+          </option>
+        {/each}
       </SelectField>
     {/if}
   </div>

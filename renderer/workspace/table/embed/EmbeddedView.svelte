@@ -132,8 +132,11 @@
                 <th scope="row" data-differs={differs(line, table.columns[0])}>
                   <a href={hrefOf({ screen: 'keys', bucket, key: line.key })}>{table.titleOf(line)}</a>
                   {#if rule !== undefined}<RuleMark {rule} />{/if}
-                  {#if line.inConflict}<span class="conflict">{versions.markOf(line)}</span>
-                  {:else if line.text === undefined}<span class="small-print">{t('offline')}</span>{/if}
+                  {#if line.inConflict}
+                    <span class="conflict">{versions.markOf(line)}</span>
+                  {:else if line.text === undefined}
+                    <span class="small-print">{t('offline')}</span>
+                  {/if}
                 </th>
                 {#each table.columns.slice(1) as column (column.name)}
                   {const shown = $derived(cellView(column, line, line.fields.get(column.name), table.links))}

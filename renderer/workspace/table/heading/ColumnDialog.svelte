@@ -128,9 +128,11 @@
       bind:value={draft.label}
       maxlength={LABEL_CHARS_MAX}
       error={isSubmitted && !saving.isBusy ? draft.labelError : null}
-      hint={before === undefined || before.field === draft.label
-        ? undefined
-        : t('fieldName', { field: visible(before.field) })}
+      hint={
+        before === undefined || before.field === draft.label
+          ? undefined
+          : t('fieldName', { field: visible(before.field) })
+      }
       onfocus={({ currentTarget }) => currentTarget.select()}
       data-testid="column-label"
     />

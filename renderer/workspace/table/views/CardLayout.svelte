@@ -43,7 +43,11 @@
     {/snippet}
   </EmptyState>
 {:else if isBoard}
-  <Lazy load={board}>{#snippet children(Board)}<Board {...shared} {column} />{/snippet}</Lazy>
+  <Lazy load={board}>
+    {#snippet children(Board)}<Board {...shared} {column} />{/snippet}
+  </Lazy>
 {:else}
-  <Lazy load={calendar}>{#snippet children(Calendar)}<Calendar {...shared} {views} {column} />{/snippet}</Lazy>
+  <Lazy load={calendar}>
+    {#snippet children(Calendar)}<Calendar {...shared} {views} {column} />{/snippet}
+  </Lazy>
 {/if}

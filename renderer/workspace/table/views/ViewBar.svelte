@@ -56,7 +56,8 @@
     <div class="save" data-testid="view-changed">
       {#if views.open !== undefined}<span class="changed inline-s" role="status">{t('changed')}</span>{/if}
       <Button variant="ghost" data-testid="view-reset" onclick={() => settle(() => views.reset())}>{t('reset')}</Button>
-      {#if !app.isReader}{#if views.open === undefined}
+      {#if !app.isReader}
+        {#if views.open === undefined}
           <Button variant="ghost" data-testid="view-save-as" onclick={() => (views.naming = 'new')}>
             {t('saveAsView')}
           </Button>
@@ -64,7 +65,8 @@
           <Button data-testid="view-save" title={t('saveView')} onclick={() => settle(() => views.save())}>
             {t('save')}
           </Button>
-        {/if}{/if}
+        {/if}
+      {/if}
     </div>
   {/if}
 {/snippet}
@@ -95,13 +97,11 @@
         </button>
       {/each}
     </nav>
-    {#if !app.isReader}<IconButton
-        label={t('newViewTitle')}
-        data-testid="view-new"
-        onclick={() => (views.naming = 'new')}
-      >
+    {#if !app.isReader}
+      <IconButton label={t('newViewTitle')} data-testid="view-new" onclick={() => (views.naming = 'new')}>
         <Plus />
-      </IconButton>{/if}
+      </IconButton>
+    {/if}
     {#if !app.isReader && views.open !== undefined}
       <DropdownMenu.Root>
         <MenuTrigger label={t('viewMenu')} data-testid="view-menu" />
@@ -116,16 +116,20 @@
   {@render saveButtons()}
   <div class="options"><ViewOptions {table} {views} /><ViewSwitch {folder} /></div>
 </div>
-{#if table.columnFilters.size > 0}<div class="bar inline"><FilterChips {table} /></div>{/if}
+{#if table.columnFilters.size > 0}
+  <div class="bar inline"><FilterChips {table} /></div>
+{/if}
 {#if views.suspended.length > 0 && !table.loading}
   <Banner tone="warn" testid="view-suspended">
     {t('filtersSuspended', {
       count: views.suspended.length,
       columns: views.suspended.map(({ field }) => visible(table.schema.column(field)?.label ?? field)).join(', '),
     })}
-    {#snippet actions()}{#if !app.isReader}
+    {#snippet actions()}
+      {#if !app.isReader}
         <Button onclick={() => void views.dropSuspended()}>{t('removeFromView')}</Button>
-      {/if}{/snippet}
+      {/if}
+    {/snippet}
   </Banner>
 {/if}
 

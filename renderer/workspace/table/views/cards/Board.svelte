@@ -52,7 +52,8 @@
     move(
       row,
       lanes.find(({ id }) => id === place),
-    )}
+    )
+  }
   onStep={(row, across) => move(row, lanes[lanes.findIndex(({ rows }) => rows.includes(row)) + across])}
 >
   {#snippet children(overPlace)}
@@ -68,10 +69,13 @@
         >
           <h3 class="inline-s">
             <span class="truncate" title={label}>
-              {#if lane.value === undefined || column.spec === undefined}{label}{:else}<Value
-                  view={valueView(lane.value, column.spec, table.links)}
-                />{/if}
-            </span> <span class="count">{t('number', { count: lane.rows.length })}</span>
+              {#if lane.value === undefined || column.spec === undefined}
+                {label}
+              {:else}
+                <Value view={valueView(lane.value, column.spec, table.links)} />
+              {/if}
+            </span>
+            <span class="count">{t('number', { count: lane.rows.length })}</span>
           </h3>
           <div class="cards one-column">
             <CardList

@@ -319,7 +319,9 @@
       data-testid={testid}
       onclick={() => (listed === place ? closePanel() : void list(place))}
     >
-      {#if place === OVERLAPS}<span class="warning"><TriangleAlert /></span>{/if}
+      {#if place === OVERLAPS}
+        <span class="warning"><TriangleAlert /></span>
+      {/if}
       {placeLabel(place)} <span class="count">{t('number', { count })}</span>
     </Button>
   {/if}
@@ -372,7 +374,12 @@
     {#if agendaDays.length === 0}
       <div class="empty" data-testid="calendar-empty">
         <p>{t('emptyMonth')}</p>
-        {#each nearestMonths( shown.flatMap(({ firstDay, lastDay }) => [firstDay, lastDay]), month ) as other, at (at)}
+        {#each
+          nearestMonths(
+            shown.flatMap(({ firstDay, lastDay }) => [firstDay, lastDay]),
+            month,
+          ) as other, at (at)
+        }
           <Button variant="ghost" onclick={() => (anchor = `${other}-01`)}>
             {t('goToMonth', { month: monthLabel(other) })}
           </Button>
@@ -393,13 +400,15 @@
                 <h4 class="small-print" aria-current={day === today ? 'date' : undefined}>
                   {formatDay(day, { weekday: 'long', day: 'numeric', month: 'long' })}
                 </h4>
-                {#if canAdd}<IconButton
+                {#if canAdd}
+                  <IconButton
                     label={t('addOn', { day: placeLabel(day) })}
                     data-testid="day-add"
                     onclick={() => addOn(day)}
                   >
                     <Plus />
-                  </IconButton>{/if}
+                  </IconButton>
+                {/if}
               </div>
               {@render cards(day)}
             </div>

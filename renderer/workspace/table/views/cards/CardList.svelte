@@ -84,11 +84,15 @@
             <span class="name">
               {#if isTimeFirst}<span class="detail">{time}</span>{/if}
               {table.titleOf(row)}
-              {#if isLine}<span class="detail">
+              {#if isLine}
+                <span class="detail">
                   {[!isTimeFirst && time, resource].filter(Boolean).join(' · ')}
-                </span>{/if}
+                </span>
+              {/if}
             </span>
-            {#if rule !== undefined && isLine}<span class="rule"><RuleMark {rule} /></span>{/if}
+            {#if rule !== undefined && isLine}
+              <span class="rule"><RuleMark {rule} /></span>
+            {/if}
             {#if row.inConflict}
               <span class="conflict" role="img" aria-label={t('conflict')} title={t('conflict')}>
                 <GitMerge size={13} aria-hidden="true" />

@@ -31,8 +31,10 @@
 >
   <div class="label" role="rowheader" title={visibleText(label)}>
     <span class="text truncate">{visibleText(label)}</span>
-    {#if !isTotal}<span class="count small-print" aria-hidden="true">{t('number', { count: rows.length })}</span>
-      <span class="visually-hidden">{t('records', { count: rows.length })}</span>{/if}
+    {#if !isTotal}
+      <span class="count small-print" aria-hidden="true">{t('number', { count: rows.length })}</span>
+      <span class="visually-hidden">{t('records', { count: rows.length })}</span>
+    {/if}
     {#if onAdd !== undefined}
       <button
         class="quiet-button"
