@@ -16,12 +16,6 @@ updates:
           - node-sqlite3-wasm
           - sodium-native
         update-types: [minor, patch]
-  - package-ecosystem: npm
-    directory: /build/node
-    schedule: { interval: monthly }
-    ignore:
-      - dependency-name: '*'
-        update-types: [version-update:semver-major]
   - package-ecosystem: github-actions
     directory: /
     schedule: { interval: monthly }

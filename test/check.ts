@@ -11,7 +11,7 @@ import { CONCURRENCY } from './runner/plan.ts';
 import { runPool } from './runner/pool.ts';
 import { findFiles, readCache, ROOT, updateCache } from './runner/project.ts';
 
-const CONFIGURATION = ['*.{json,js,ts,yml}', '.*.{json,cjs}', 'build/node/*.json', 'test/lint/**'];
+const CONFIGURATION = ['*.{json,js,ts,yml}', '.*.{json,cjs}', 'test/lint/**'];
 const ALL_CODE = ['{p2p,storage,main,renderer,test}/**'];
 /** The contract imports types from `p2p`. */
 const WINDOW_CODE = ['{renderer,main/shared,main/contract,p2p}/**'];

@@ -1,5 +1,4 @@
 /** The process of an embedded member. It runs the same `MemberGroup` as `ringleaf start`, and ends with its host. */
-import '../base/runtime/older-node.ts';
 import { rmSync } from 'node:fs';
 import { socketPath } from '../base/device/data-dir-name.ts';
 import type { AskPassphrase } from '../base/device/key-secrets.ts';

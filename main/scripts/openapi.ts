@@ -6,7 +6,6 @@ import { CALLS, isCallName } from '../server/api/calls.ts';
 import { allRoutes } from '../server/api/http/routes/index.ts';
 import type { Route } from '../server/api/http/router.ts';
 import type { CallSchemas, ContractSchemas } from '../server/api/openapi/contract.ts';
-import { isEntryPoint } from './entry-point.ts';
 import { LIMIT_PAGES, withLimits } from './limits.ts';
 import { withCommands, withRoutes } from './reference.ts';
 import { TypeSchemas } from './type-schemas.ts';
@@ -94,5 +93,5 @@ function sorted<Value>(entries: readonly (readonly [string, Value])[]): Record<s
   return Object.fromEntries(entries.toSorted(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-if (isEntryPoint(import.meta))
+if (import.meta.main)
   for (const [path, text] of Object.entries(generatedFiles())) writeFileSync(resolve(ROOT, path), text);

@@ -15,7 +15,6 @@ import { build as runBuilder, DIR_TARGET, Platform } from 'electron-builder';
 import { build, PROJECT_ROOT } from './build.ts';
 import { makeDeb } from './deb.ts';
 import { findElectron } from './electron-binary.ts';
-import { isEntryPoint } from './entry-point.ts';
 import { completeMacApp, completeWindowsApp } from './platform-files.ts';
 import { messageOf } from '../shared/message-of.ts';
 
@@ -105,7 +104,7 @@ async function main(): Promise<void> {
     console.log(await makeDeb({ appDir: packed, outDir: dirname(packed), compressed: !values['for-test'] }));
 }
 
-if (isEntryPoint(import.meta)) {
+if (import.meta.main) {
   await main().catch((error: unknown) => {
     console.error(messageOf(error));
     process.exitCode = 1;

@@ -1,4 +1,4 @@
-/** Like `Map.groupBy`, which Node 20 lacks. */
+/** Like `Map.groupBy`, which the Node of Electron 33 lacks. */
 export function groupBy<T, Key>(
   items: readonly T[],
   keyOf: (item: T, at: number) => Key,

@@ -2,5 +2,4 @@
 export { type Chromium, provideChromium, provideHeadlessChromium } from './chromium.ts';
 export { type ElectronBinary, provideElectron } from './electron.ts';
 export { provideNamespaces } from './namespaces.ts';
-export { provideNode } from './node.ts';
 export { provideXvfb, type Xvfb } from './xvfb.ts';

@@ -26,7 +26,7 @@ for (const file of process.argv.slice(2)) {
     void describe(START_OF_FILE);
     await import(pathToFileURL(file).href);
   });
-  // The test after a suite shows when it has ended. On Node 24.2, `test` returns no promise.
+  // The test after a suite shows when it has ended.
   const ended = Promise.withResolvers<void>();
   void test(END_OF_FILE, () => {
     ended.resolve();

@@ -71,8 +71,6 @@ const ENV = {
   // Read on import, because the Vite build that precedes the tests sets it in this process.
   NODE_ENV: process.env['NODE_ENV'],
   NODE_TEST_CONTEXT: undefined,
-  // Node 24.2 warns about type stripping on stderr, which some tests compare.
-  ...(process.versions.node.startsWith('24.2.') && { NODE_NO_WARNINGS: '1' }),
   // The default folder of macOS is behind a link, and takes half of the 103 bytes that a socket's path may have.
   ...(process.platform === 'darwin' && { TMPDIR: '/private/tmp' }),
   // A member starts twice as fast from the bundle as from source, and faster still with Node's compile cache.
@@ -178,7 +176,6 @@ async function run(
   const gaps = findGaps(files, filter, transcript);
   const errors = [...transcript.failures, ...gaps];
   const result = {
-    // Node 24.2 reports success if only a suite fails, as it does when a file of a group cannot load.
     ok: code === 0 && transcript.ok === true && gaps.length === 0 && outcomes.every(({ type }) => type !== 'failed'),
     output: [...transcript.lines, ...errors].join('\n'),
     errors,

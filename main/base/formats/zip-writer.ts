@@ -2,8 +2,7 @@
  * Streams files as a zip archive (APPNOTE 6.3), with UTF-8 names, and zip64 records where offsets or the number of
  * entries need them. No file exceeds 2 GiB, so sizes always fit into 32 bits.
  *
- * Each file is compressed as gzip, whose body is the deflate stream and whose trailer is the CRC-32 and the size. Node
- * 20.11 has no other access to zlib's checksum.
+ * Each file is compressed as gzip, whose body is the deflate stream and whose trailer is the CRC-32 and the size.
  *
  * `yazl` 3 does not fit: Java's `ZipInputStream` rejects its uncompressed streams, and it scans all entries for
  * each one.

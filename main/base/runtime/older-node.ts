@@ -1,4 +1,4 @@
-/** Polyfills `Promise.withResolvers`, which Node 20 lacks. Import this before the member, libp2p or pdf.js. */
+/** Polyfills `Promise.withResolvers` for Electron 33. Import this before the member, libp2p or pdf.js. */
 function withResolvers<T>(): PromiseWithResolvers<T> {
   let settle: Pick<PromiseWithResolvers<T>, 'resolve' | 'reject'> | undefined;
   const promise = new Promise<T>((resolve, reject) => (settle = { resolve, reject }));
@@ -6,6 +6,6 @@ function withResolvers<T>(): PromiseWithResolvers<T> {
   return { promise, ...settle };
 }
 
-// The type definitions are those of Node 24, where the method always exists.
+// The type definitions are those of Node 26, where the method always exists.
 const known: { withResolvers?: typeof withResolvers } = Promise;
 known.withResolvers ??= withResolvers;

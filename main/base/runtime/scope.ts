@@ -33,7 +33,7 @@ export class Scope implements ScopePorts {
     this.log = log;
     this.emit = emit;
     this.files = files;
-    // Each kind of job and each pending sleep has a listener. Node 20 reports more than ten as a leak.
+    // Each kind of job and each pending sleep has a listener. Electron 33 reports more than ten as a leak.
     setMaxListeners(0, this.signal);
   }
 

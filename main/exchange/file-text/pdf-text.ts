@@ -20,7 +20,7 @@ class BinaryDataFactory {
   }
 }
 
-// Node 20 lacks this method. pdf.js uses it only to shorten the buffers of fonts.
+// The Node of Electron 33 lacks this method. pdf.js uses it only to shorten the buffers of fonts.
 const buffers: ArrayBuffer & { transferToFixedLength?: (length: number) => ArrayBuffer } = ArrayBuffer.prototype;
 buffers.transferToFixedLength ??= function (this: ArrayBuffer, length) {
   return this.slice(0, length);

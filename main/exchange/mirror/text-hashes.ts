@@ -90,7 +90,7 @@ export function hashWords(source: string): Hashes {
   return [shortHash(marker), ...words.map((word, at) => shortHash(`${words[at - 1] ?? ''}\n${word}`))];
 }
 
-/** 32-bit FNV-1a over UTF-16 code units. Node 20.11 has no `zlib.crc32`. */
+/** 32-bit FNV-1a over UTF-16 code units. */
 function shortHash(text: string): string {
   let hash = 0x811c9dc5;
   for (let at = 0; at < text.length; at += 1) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { memberDataDir, RECOVERY_FILE } from '../../base/device/data-dir-name.ts';
 
-/** Available from Node 22.8. Without the cache, startup is only slower. */
+/** Electron 33 lacks this. Without the cache, startup is only slower. */
 const { enableCompileCache } = nodeModule as Partial<Pick<typeof nodeModule, 'enableCompileCache'>>;
 const WRITABLE_BY_OTHERS = 0o022;
 export const CACHE_DIR = 'compiled';

@@ -459,6 +459,7 @@
         {#each rendered as { slot, line, row } (slot)}
           <div
             class={['line', { raised: line === activeLine }]}
+            role="presentation"
             style:top="{line * ROW_PX}px"
             onpointerdowncapture={() => slots.pin(keyOfLine(row))}
             onfocusincapture={() => slots.pin(keyOfLine(row))}

@@ -1,25 +1,19 @@
 // @tier full: installing, packaging or developer commands
-/**
- * Tests the ways to install Ringleaf, on each supported Node version: `npm ci` in a checkout, the tarball from `npm
- * pack`, and a git URL.
- */
+/** Tests the ways to install Ringleaf: `npm ci` in a checkout, the tarball from `npm pack`, and a git URL. */
 import assert from 'node:assert/strict';
 import { execFile, spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join, relative } from 'node:path';
 import { createInterface } from 'node:readline';
-import { after, before, describe, test, type TestContext } from 'node:test';
+import { after, before, describe, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { PROJECT_ROOT } from '../../../main/scripts/build.ts';
-import { provideNode } from '../../provide/index.ts';
 import { checksTypes, readsDocuments, runsCart, servesAssistant } from './installed-client.ts';
 
 const run = promisify(execFile);
-/** The package runs on each of these. The first is the oldest that `engines` admits. */
-const NODES = ['20.11.0', '20', '22', '24'];
 const INSTALL_TIMEOUT_MS = 900_000;
 /** Far above the real size: it detects files that are packed by mistake. */
 const PACKAGE_BYTES_MAX = 20_000_000;
@@ -35,8 +29,7 @@ interface Packed {
 describe('installing', { concurrency: false, timeout: 4 * INSTALL_TIMEOUT_MS }, () => {
   const folder = mkdtempSync(join(tmpdir(), 'ringleaf-installing-'));
   const checkout = join(folder, 'My Projects', 'ringleaf');
-  /** The build tools declare that they need a late Node 20. */
-  const oldest = '20';
+  const env = plainShell();
   let packed: Packed;
   let consumer: string;
 
@@ -49,26 +42,15 @@ describe('installing', { concurrency: false, timeout: 4 * INSTALL_TIMEOUT_MS }, 
   after(() => rmSync(folder, { recursive: true, force: true }));
 
   test('a checkout with a space in its path installs and runs', async () => {
-    const env = await surroundings(oldest);
     await run('npm', ['ci', '--no-audit', '--no-fund'], { cwd: checkout, env, timeout: INSTALL_TIMEOUT_MS });
     assert.ok(readdirSync(join(checkout, 'node_modules/.bin')).includes('ringleaf'));
     await teamOfOne(checkout, env);
   });
 
-  test('the checkout drops its fallback Node once the installed Node suffices', async () => {
-    const fallback = join(checkout, 'node_modules/.bin/node');
-    const env = await surroundings('24');
-    await run('npm', ['run', 'prepare'], { cwd: checkout, env });
-    assert.equal(existsSync(fallback), false);
-    await teamOfOne(checkout, env);
-    await run('npm', ['run', 'prepare'], { cwd: checkout, env: await surroundings(oldest) });
-    assert.equal(existsSync(fallback), true);
-  });
-
   test('the package contains only runtime files, the manual, and every file that its README links to', async () => {
     const { stdout } = await run('npm', ['pack', '--json', '--ignore-scripts', '--pack-destination', folder], {
       cwd: checkout,
-      env: await surroundings(oldest),
+      env,
     });
     packed = (JSON.parse(stdout) as [Packed])[0];
     const known =
@@ -87,40 +69,24 @@ describe('installing', { concurrency: false, timeout: 4 * INSTALL_TIMEOUT_MS }, 
     assert.ok(packed.unpackedSize < PACKAGE_BYTES_MAX, `the package has ${packed.unpackedSize} bytes`);
   });
 
-  test('the tarball installs and runs on each Node version', async (t) => {
+  test('the tarball installs and runs', async () => {
     // This option turns npm's warning about an unsupported Node into an error.
     consumer = await installed('from a file', join(folder, packed.filename), '--engine-strict');
-    for (const version of NODES)
-      await t.test(`Node ${version}`, async (one) => await withNode(one, version, (env) => teamOfOne(consumer, env)));
+    await teamOfOne(consumer, env);
   });
 
-  test('the shopping cart of the README keeps all concurrent additions on each Node version', async (t) => {
-    for (const version of NODES)
-      await t.test(`Node ${version}`, async (one) => await withNode(one, version, (env) => runsCart(consumer, env)));
-  });
+  test('the shopping cart of the README keeps all concurrent additions', () => runsCart(consumer, env));
 
-  test('the installed package serves an assistant on each Node version', async (t) => {
-    for (const version of NODES)
-      await t.test(
-        `Node ${version}`,
-        async (one) => await withNode(one, version, (env) => servesAssistant(consumer, env)),
-      );
-  });
+  test('the installed package serves an assistant', () => servesAssistant(consumer, env));
 
-  test('the installed package searches a PDF and a Word file on each Node version', async (t) => {
-    for (const version of NODES)
-      await t.test(
-        `Node ${version}`,
-        async (one) => await withNode(one, version, (env) => readsDocuments(consumer, env)),
-      );
-  });
+  test('the installed package searches a PDF and a Word file', () => readsDocuments(consumer, env));
 
   test('the client has types for a strict project', async () => {
     await checksTypes(consumer);
   });
 
   // @needs git
-  test('the package installs from a git URL and runs', async (t) => {
+  test('the package installs from a git URL and runs', async () => {
     const git = async (...args: string[]): Promise<unknown> =>
       await run('git', ['-c', 'user.name=Test', '-c', 'user.email=test@localhost', ...args], { cwd: checkout });
     await git('init', '--quiet');
@@ -128,9 +94,8 @@ describe('installing', { concurrency: false, timeout: 4 * INSTALL_TIMEOUT_MS }, 
     await git('commit', '--quiet', '--message=All');
     // npm installs the build dependencies into a clone; most are cached by now.
     const project = await installed('from git', `git+${pathToFileURL(checkout).href}`, '--prefer-offline');
-    await teamOfOne(project, await surroundings(oldest));
-    for (const version of ['20.11.0', '24'])
-      await t.test(`the cart on Node ${version}`, (one) => withNode(one, version, (env) => runsCart(project, env)));
+    await teamOfOne(project, env);
+    await runsCart(project, env);
   });
 
   async function installed(name: string, address: string, ...options: string[]): Promise<string> {
@@ -139,37 +104,22 @@ describe('installing', { concurrency: false, timeout: 4 * INSTALL_TIMEOUT_MS }, 
     writeFileSync(join(elsewhere, 'package.json'), JSON.stringify({ name: 'elsewhere', version: '1.0.0' }));
     await run('npm', ['install', '--no-audit', '--no-fund', ...options, address], {
       cwd: elsewhere,
-      env: await surroundings(oldest),
+      env,
       timeout: INSTALL_TIMEOUT_MS,
     });
     return elsewhere;
   }
 });
 
-async function withNode(
-  t: TestContext,
-  version: string,
-  work: (env: NodeJS.ProcessEnv) => Promise<void>,
-): Promise<void> {
-  let env: NodeJS.ProcessEnv;
-  try {
-    env = await surroundings(version);
-  } catch (error) {
-    t.skip(`not tried: ${String(error)}`);
-    return;
-  }
-  await work(env);
-}
-
-/** The environment of a plain shell with this Node version, outside any npm script. */
-async function surroundings(version: string): Promise<NodeJS.ProcessEnv> {
+/** The environment of a plain shell, outside any npm script. */
+function plainShell(): NodeJS.ProcessEnv {
   const path = (process.env['PATH'] ?? '').split(delimiter).filter((one) => !one.includes('node_modules'));
   const env = Object.fromEntries(
     Object.entries(process.env).filter(
       ([name]) => !/^(npm_(package|lifecycle)_|INIT_CWD$|NODE_(OPTIONS|TEST_CONTEXT)$)/.test(name),
     ),
   );
-  return { ...env, PATH: [await provideNode(version), ...path].join(delimiter) };
+  return { ...env, PATH: path.join(delimiter) };
 }
 
 /** Creates a team, fetches its window, then writes a value and reads it back. */

@@ -41,7 +41,7 @@ for (const { platform, arch, program, binary } of TARGETS) {
     mkdirSync(dirname(join(electronDist, program)), { recursive: true });
     writeFileSync(join(electronDist, program), 'no program');
     const output = join(folder, name, 'out');
-    const config = { electronDist, electronVersion: '45.4.1', electronFuses: null, directories: { output } };
+    const config = { electronDist, electronVersion: '46.0.0', electronFuses: null, directories: { output } };
     // The archive is written first. Windows and macOS builds then fail to patch the executable, which is a dummy here.
     const failure = await runBuilder({
       projectDir: PROJECT_ROOT,

@@ -37,17 +37,7 @@ interface Variant extends Locked {
 
 const lockIn = (folder: string): Lock =>
   (JSON.parse(readFileSync(join(folder, 'package-lock.json'), 'utf8')) as { packages: Lock }).packages;
-const FALLBACK_NODE = 'build/node';
-/** Both lock files, keyed by paths from the project's root. */
-const lock: Lock = {
-  ...lockIn(PROJECT_ROOT),
-  ...Object.fromEntries(
-    Object.entries(lockIn(join(PROJECT_ROOT, FALLBACK_NODE))).map(([path, one]) => [
-      posix.join(FALLBACK_NODE, path),
-      one,
-    ]),
-  ),
-};
+const lock = lockIn(PROJECT_ROOT);
 
 /** Resolves a package as Node does: from the dependent's folder upwards. */
 function locked(name: string, user: string): Locked | undefined {
@@ -78,8 +68,7 @@ function fits({ os = [], cpu = [], libc = ['glibc'] }: Variant, platform: Platfo
 
 test('the lock file has every binary for every platform', () => {
   const found = families();
-  for (const name of [FALLBACK_NODE, 'node_modules/rolldown'])
-    assert.ok(found.has(name), `${name} must be among the checked packages`);
+  assert.ok(found.has('node_modules/rolldown'), 'rolldown must be among the checked packages');
   const lacking = [...found].flatMap(([user, variants]) =>
     PLATFORMS.filter((platform) => !variants.some((one) => fits(one, platform))).map(
       (platform) => `${user}: ${platform}`,

@@ -1,13 +1,13 @@
-/** The launcher's compile cache, in a small copy of the checkout. */
+/** The launcher's check of Node and its compile cache, in a small copy of the checkout. */
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdtempSync, readdirSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import { PATIENCE_MS } from '../../patience.ts';
 
-const COPIED = ['main/ringleaf.js', 'main/base/device/checkout-node.js', 'main/cli/input/command-first.js'];
+const COPIED = ['main/ringleaf.js', 'main/cli/input/command-first.js'];
 const env = { ...process.env, NODE_COMPILE_CACHE: undefined, NODE_V8_COVERAGE: '' };
 
 function makeCheckout(t: TestContext) {
@@ -47,4 +47,12 @@ test('a command runs if the cache cannot be written', (t) => {
   // Unlike permissions, a file in the folder's place also stops root.
   writeFileSync(cache, '');
   assert.equal(run('get'), 'old');
+});
+
+test('an old Node gets an error that says what to install', () => {
+  const older = '--import=data:text/javascript,Object.defineProperty(process.versions,"node",{value:"24.2.0"})';
+  const launcher = join(import.meta.dirname, '../../../main/ringleaf.js');
+  const { status, stderr } = spawnSync(process.execPath, [older, launcher, '--help'], { env, timeout: PATIENCE_MS });
+  assert.equal(status, 5);
+  assert.match(String(stderr), /^ringleaf: Node 24\.2\.0 is too old\. Install Node 26 or newer/);
 });

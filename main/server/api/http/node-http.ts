@@ -4,10 +4,9 @@
  */
 import type * as Http from 'node:http';
 import type * as Https from 'node:https';
-import { createRequire } from 'node:module';
 import type * as Tls from 'node:tls';
 
-const http = createRequire(import.meta.url)('node:http') as typeof Http;
+const http = process.getBuiltinModule('node:http');
 export const { createServer } = http;
 
 /**
@@ -39,6 +38,6 @@ function requestClassWithoutOtherUpgrades(): typeof Http.IncomingMessage {
   };
 }
 
-// These load on first use. Node 20.11 lacks `process.getBuiltinModule`.
-export const loadHttps = (): typeof Https => createRequire(import.meta.url)('node:https') as typeof Https;
-export const loadTls = (): typeof Tls => createRequire(import.meta.url)('node:tls') as typeof Tls;
+// These load on first use.
+export const loadHttps = (): typeof Https => process.getBuiltinModule('node:https');
+export const loadTls = (): typeof Tls => process.getBuiltinModule('node:tls');

@@ -207,6 +207,7 @@
 <svelte:document onselectionchange={trackSelection} onkeydowncapture={trackSelection} />
 
 {#if !app.isReader || hasThreads || fresh !== undefined || query.error !== null}
+  <!-- svelte-ignore a11y_no_noninteractive_element_interactions (it handles the keys of its controls) -->
   <section
     bind:this={section}
     bind:offsetHeight={heightPx}

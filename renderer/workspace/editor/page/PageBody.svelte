@@ -39,7 +39,7 @@
   }
 </script>
 
-<div class="page-body" data-testid="page-body" {onkeydowncapture}>
+<div class="page-body" role="presentation" data-testid="page-body" {onkeydowncapture}>
   <DisputedLink {entry} field={record.bodyField} label={t('bodyLabel')} />
   <TextArea {entry} {live} {body} {note} {pictures} {takesTyping} focus={false} onReady={(ready) => (editor = ready)} />
   {#if !app.isReader}
