@@ -58,10 +58,11 @@ export function isUnsent({ code, cause }: RingleafError): boolean {
   return code === 'OVERLOADED' || isNotListening(cause);
 }
 
-/** Like `isUnsent`, for any error. */
+/** Whether a failed attempt at an owner has certainly stored nothing. */
 export function isUnstored(error: unknown): boolean {
   if (!(error instanceof RingleafError)) return false;
-  return isUnsent(error) || error.details.unfit !== undefined || (error.status ?? 500) < 500;
+  const { code, status = 500, details } = error;
+  return isUnsent(error) || code === 'CLOSED' || status < 500 || details.unfit !== undefined;
 }
 
 /** Returns an error that fails one key of a batch, and throws any other. */

@@ -20,6 +20,8 @@ const KEYS_BEFORE_PLACEMENT = 32;
 const BUCKETS_MAX = 1_000;
 /** How long the client avoids a member that has failed, was slow, or gave no placement. */
 const AVOID_MS = 10_000;
+/** How long the client waits for a bucket's new settings to reach a member. */
+const SPREAD_MS = 1_000;
 /** An owner is slow if a call takes this many times as long as at the member in use, plus `SLOW_MARGIN_MS`. */
 const SLOW_FACTOR = 4;
 const SLOW_MARGIN_MS = 20;
@@ -77,17 +79,18 @@ export class Owners {
     if (!this.#primary.hasSeveral) return undefined;
     const known = this.#known(bucket);
     if ((known.keys += 1) < KEYS_BEFORE_PLACEMENT) return undefined;
-    let partition: number | undefined;
-    for (const locate of this.#primary.members) {
-      const owner = this.#owners.get(locate) as Owner;
+    const [inUse, ...others] = this.#primary.members as readonly [Locate, ...Locate[]];
+    const own = this.#placementOf(this.#ownerAt(inUse), known);
+    if (own === undefined || own.owned.size === own.partitions) return undefined;
+    const partition = partitionOfKey(known.name, key.normalize('NFC'), own.partitions);
+    if (own.owned.has(partition) || !allows(own)) return undefined;
+    for (const locate of others) {
+      const owner = this.#ownerAt(locate);
       const placement = this.#placementOf(owner, known);
-      if (partition !== undefined) {
-        if (placement?.owned.has(partition) === true && allows(placement)) return owner;
-        continue;
-      }
-      if (placement === undefined || placement.owned.size === placement.partitions) return undefined;
-      partition = partitionOfKey(known.name, key.normalize('NFC'), placement.partitions);
-      if (placement.owned.has(partition) || !allows(placement)) return undefined;
+      if (placement === undefined) continue;
+      // A change of the settings has yet to reach one of the two members.
+      if (!hasSameSettings(placement, own)) known.shares.set(owner, { retryMs: systemClock.nowMs() + SPREAD_MS });
+      else if (placement.owned.has(partition) && allows(placement)) return owner;
     }
     return undefined;
   }
@@ -101,7 +104,7 @@ export class Owners {
     return this.find(
       bucket,
       key,
-      (at) => at.canWrite && at.resolution !== 'lww' && !(sloppy ?? at.sloppy) && isMajority(w ?? at.w, at.n),
+      (at) => at.routesWrites && at.resolution !== 'lww' && !(sloppy ?? at.sloppy) && isMajority(w ?? at.w, at.n),
     );
   }
 
@@ -146,6 +149,16 @@ export class Owners {
     owner.avoidedUntilMs = nowMs + AVOID_MS;
   }
 
+  /** The bucket's calls go to the member in use until the placements have been fetched again. */
+  forget(bucket: string): void {
+    const name = bucket.normalize('NFC');
+    for (const known of this.#buckets.values()) if (known.name === name) known.shares.clear();
+  }
+
+  #ownerAt(locate: Locate): Owner {
+    return this.#owners.get(locate) as Owner;
+  }
+
   #known(bucket: string): KnownBucket {
     let known = this.#buckets.get(bucket);
     if (known !== undefined) return known;
@@ -188,9 +201,13 @@ export class Owners {
   /** One member's new placement outdates those of all members. */
   #compareVersion(locate: Locate, bucket: string, version: string): void {
     const shares = this.#buckets.get(bucket)?.shares;
-    const known = shares?.get(this.#owners.get(locate) as Owner)?.placement;
+    const known = shares?.get(this.#ownerAt(locate))?.placement;
     if (known !== undefined && known.version !== version) shares?.clear();
   }
+}
+
+function hasSameSettings(a: Placement, b: Placement): boolean {
+  return a.n === b.n && a.r === b.r && a.w === b.w && a.sloppy === b.sloppy && a.resolution === b.resolution;
 }
 
 export function isMajority(quorum: WriteOptions['w'], n: BucketSettings['n']): boolean {

@@ -79,6 +79,13 @@ test('a comment follows received, answered and listed ones from a faster clock',
   assert.deepEqual(await textsOf(), ['first', 'When?', 'received', 'answered', 'listed']);
 });
 
+test('a deleted comment from a faster clock dates no later one', async (t) => {
+  const { team, ada, ben, question } = await teamWithQuestion(t, 3_600_000);
+  await ada.call('deleteComment', { record: question.record, id: question.id });
+  await team.pass(1_000);
+  assert.ok((await ben.call('addComment', { ...PLAN, text: 'Now' })).at < question.at);
+});
+
 test('the retry of a reply shows its thread as the list does', async (t) => {
   const { ada, question } = await teamWithQuestion(t);
   const draft = { ...PLAN, text: 'May', replyTo: question.id, writeId: 'may' };

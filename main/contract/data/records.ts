@@ -545,14 +545,14 @@ export interface BucketInfo {
 }
 
 export interface BucketPlacement extends Pick<BucketInfo, 'n' | 'r' | 'w' | 'sloppy' | 'resolution'> {
-  /** Changes with the ring and with these settings. The header `X-Placement` has the current one. */
+  /** Changes with the other fields. The header `X-Placement` has the current one. */
   readonly version: string;
   /** The team's number of partitions. */
   readonly partitions: number;
   /** The partitions in which this member owns the bucket's keys. */
   readonly owned: readonly number[];
-  /** False if the request's token may only read. */
-  readonly canWrite: boolean;
+  /** Whether writes may be routed to or from this member. False for a person's device, and for a read-only token. */
+  readonly routesWrites: boolean;
 }
 
 export interface Unindexed {

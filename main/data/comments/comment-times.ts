@@ -15,7 +15,7 @@ const WAITING_MAX = 1_000;
 
 export class CommentTimes {
   /** By record id. */
-  readonly #latest = new Map<string, string>();
+  readonly #latest = new Map<string, Pick<RecordComment, 'id' | 'at'>>();
 
   /** Notes each comment that reaches this device. */
   constructor(scope: Scope, engine: Engine) {
@@ -29,6 +29,8 @@ export class CommentTimes {
         const { siblings } = await keys.read({ bucket: COMMENTS_BUCKET, key: commentKey(name) });
         const comment = decodeComment(siblings.map(({ value }) => value));
         if (comment !== undefined) this.note([{ ...name, ...comment }]);
+        // Deleting a comment with a wrong date ends its influence.
+        else if (this.#latest.get(name.record)?.id === name.id) this.#latest.delete(name.record);
         return 'done';
       },
     });
@@ -40,15 +42,15 @@ export class CommentTimes {
     );
   }
 
-  note(comments: readonly Pick<RecordComment, 'record' | 'at'>[]): void {
-    for (const { record, at } of comments)
-      if (at >= (this.#latest.get(record) ?? '')) setNewest(this.#latest, record, at, RECORDS_MAX);
+  note(comments: readonly Pick<RecordComment, 'record' | 'id' | 'at'>[]): void {
+    for (const { record, id, at } of comments)
+      if (at >= (this.#latest.get(record)?.at ?? '')) setNewest(this.#latest, record, { id, at }, RECORDS_MAX);
   }
 
   /** The latest time that was noted under any of a record's ids. */
   latestOf(records: readonly string[]): string | undefined {
     return records
-      .flatMap((record) => this.#latest.get(record) ?? [])
+      .flatMap((record) => this.#latest.get(record)?.at ?? [])
       .sort()
       .at(-1);
   }

@@ -267,7 +267,10 @@ class LateLinks {
     for (const id of ids) {
       const written = this.#links.get(id);
       if (signal.aborted) break;
-      if (written !== undefined && (reads === undefined || reads.isOutdated)) reads = await this.#readNote(note);
+      if (written !== undefined && (reads === undefined || reads.isOutdated)) {
+        reads = await this.#readNote(note);
+        for (const waiting of ids) this.#watchFound(waiting, reads.found);
+      }
       // One link that cannot be checked must not hold up the others.
       const progress = written && reads ? await unlessRefused(this.#check(id, written, reads)) : 'done';
       if (progress === 'done') ids.delete(id);

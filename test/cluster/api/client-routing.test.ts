@@ -69,12 +69,17 @@ test('writes go to owners, also after a join and with narrower tokens', TIMEOUT,
   await untilRouted(client, listed);
 
   const { token } = await (await clientOf([second])).tokens.create({ name: 'reader', buckets: ['b'] });
-  assert.equal((await placementAt(second, token)).canWrite, false);
+  assert.equal((await placementAt(second, token)).routesWrites, false);
   const narrowed = await clientOf(listed.map((member) => (member === second ? { url: second.url, token } : member)));
   await untilRouted(narrowed, listed.toSpliced(1, 1));
   const headers = { authorization: `Bearer ${token}`, 'x-require': 'writable' };
   assert.ok((await second.ask('GET', '/v1/buckets/b/keys/k', { headers })).headers['x-placement']);
   assert.equal((await second.ask('GET', '/v1/buckets/other/keys/k', { headers })).headers['x-placement'], undefined);
+
+  const before = await placementAt(second);
+  await second.ask('PUT', '/v1/names', { body: JSON.stringify({ person: 'Ben' }) });
+  const after = await placementAt(second);
+  assert.deepEqual([before.routesWrites, after.routesWrites, after.version === before.version], [true, false, false]);
 });
 
 // @tier full

@@ -19,7 +19,7 @@ const SETTINGS: Readonly<Record<string, object>> = {
   w1: { w: 'one' },
   sloppy: { sloppy: true },
   lww: { resolution: 'lww' },
-  'read-only': { canWrite: false },
+  'read-only': { routesWrites: false },
 };
 
 type Body = Readonly<Record<string, unknown>> & { readonly status?: number };
@@ -43,6 +43,8 @@ async function serve(t: TestContext, name: keyof typeof OWNED) {
     pauses: undefined as 'all' | 'calls' | undefined,
     /** The key, and `+N` for `failover=N`. */
     writes: [] as string[],
+    /** Replaces settings of every bucket. */
+    settings: {},
     batches: 0,
     unansweredChecks: 0,
     kill: () => server.close().closeAllConnections(),
@@ -69,7 +71,15 @@ async function serve(t: TestContext, name: keyof typeof OWNED) {
     }
     const { version, owned } = member;
     if (route === 'placement' && owned === undefined) return [{ status: 404, code: 'NOT_FOUND' }];
-    const settings = { n: 3, r: 'quorum', w: 'quorum', sloppy: false, canWrite: true, ...SETTINGS[bucket] };
+    const settings = {
+      n: 3,
+      r: 'quorum',
+      w: 'quorum',
+      sloppy: false,
+      routesWrites: true,
+      ...SETTINGS[bucket],
+      ...member.settings,
+    };
     return [{ teamId: 'ours', version: route === 'placement' ? version : '0.11.0', partitions: 4, owned, ...settings }];
   };
   const server = createServer((request, response) => {
@@ -179,6 +189,33 @@ describe('a client with several members', () => {
     [a.owned, b.owned, c.owned] = [[], [1], [0, 2]];
     await routed('b', 0, 'c');
     await routed('b', 2, 'c');
+  });
+
+  test('routes no write to an owner that has yet to learn new settings', TIMEOUT, async (t) => {
+    const { a, b, c, clock, routed } = await setUp(t);
+    const bucket = await routed();
+    a.settings = { w: 'all' };
+    await bucket.settings.set({ w: 'all' });
+    await bucket.put(keysIn(2)[0]!, 'v', BLIND);
+    for (let round = 0; round < 5; round += 1) await routed('b', 2, 'a');
+    assert.deepEqual([b.writes, c.writes], [[], []]);
+    b.settings = a.settings;
+    await soon(async () => {
+      await clock.advance(1_000);
+      assert.equal(await bucket.get(keysIn(2)[0]!), 'b');
+    });
+  });
+
+  test('marks the retry of a write only if the owner may have it', TIMEOUT, async (t) => {
+    const { a, b, c, routed } = await setUp(t);
+    const bucket = await routed();
+    const [stored, unsent] = keysIn(2) as [string, string];
+    b.refusal = { status: 503, code: 'STORE_READ_ONLY' };
+    await bucket.put(stored, 'v', BLIND);
+    await routed('b', 2, 'c');
+    c.refusal = { status: 503, code: 'NO_TEAM', unfit: 'leaving' };
+    await bucket.put(unsent, 'v', BLIND);
+    assert.deepEqual(a.writes, [`${stored}+1`, unsent]);
   });
 
   test('repeats a call that an owner refuses at the member in use', TIMEOUT, async (t) => {
