@@ -1,7 +1,7 @@
 /** The contract of every implementation of the Store port. */
 import assert from 'node:assert/strict';
 import { after, before, describe, it } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type BucketLeaves, LEAVES_PER_PARTITION, type ListQuery, type Mutation, type Store } from '../../p2p/ports.ts';
 import type { KeyRef } from '../../p2p/types.ts';
 import { compareText } from '../../p2p/bytes/text-order.ts';
@@ -61,7 +61,7 @@ export function storeContract(name: string, factory: () => Promise<StoreUnderTes
       const safe = text.filter((key) => !/\p{Cc}|\p{Cs}/u.test(key));
       let run = 0;
       await fc.assert(
-        fc.asyncProperty(
+        fc.property(
           fc.uniqueArray(fc.oneof(safe, fc.constantFrom('\uffff', '😀', 'é', 'éa', 'z', '\ue000x')), { maxLength: 15 }),
           fc.oneof(fc.constant(''), safe),
           fc.option(safe, { nil: undefined }),

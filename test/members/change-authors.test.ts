@@ -3,7 +3,7 @@
 import '../unit/renderer/svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Api, KeyName } from '../../main/contract/index.ts';
 import { bothOf } from '../../renderer/workspace/conflicts/model/keep-both.ts';
 import { TIMEOUT } from '../patience.ts';
@@ -81,7 +81,7 @@ const namesOn = (merge: InstanceType<typeof Merge>): string[] =>
 
 const edit = fc.record({ by: fc.constantFrom(...PEOPLE), place: fc.nat(ORIGINAL.length - 1), roll: fc.nat(3) });
 const side = fc.array(edit, { minLength: 1, maxLength: 4 });
-const stories = fc.sample(fc.tuple(side, side, fc.nat(1)), { seed: 1, numRuns: 20 });
+const stories = await fc.sample(fc.tuple(side, side, fc.nat(1)), { seed: 1, numRuns: 20 });
 
 for (const [kind, format] of Object.entries(FORMATS))
   test(`in a ${kind}, who is named made the change, and who is notified lost one`, TIMEOUT, async (t) => {

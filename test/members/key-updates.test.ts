@@ -1,7 +1,7 @@
 /** Overwrites, conditions, patches and additions of one key at one member, with stalls, aborts and repeats. */
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ApiError } from '../../main/contract/api-error.ts';
 import type { Params, ReadResult, WriteResult } from '../../main/contract/index.ts';
 import { REPLACED_MAX } from '../../p2p/index.ts';
@@ -112,7 +112,7 @@ function toRefusal(error: unknown): ApiError {
 async function check(t: TestContext, seed: number, numRuns: number): Promise<void> {
   const { team, ada } = await formTeam(t, ['ada', 'ben', 'cleo', 'dan'], { partitions: 8 });
   await ada.call('setBucket', { bucket, merging: 'auto', historyVersions: 50 });
-  const rounds = fc.sample(round, { seed: seed * Number(process.env['TEST_SEED'] ?? 1), numRuns, unbiased: true });
+  const rounds = await fc.sample(fc.noBias(round), { seed: seed * Number(process.env['TEST_SEED'] ?? 1), numRuns });
   for (const [index, { programs, stall }] of rounds.entries()) {
     const name = { bucket, key: `key-${index}` };
     const label = `round ${index}: ${JSON.stringify({ programs, stall })}`;

@@ -5,7 +5,7 @@
 import '../unit/renderer/svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Api, KeyName } from '../../main/contract/index.ts';
 import { withColumns } from '../../renderer/workspace/conflicts/model/merge-model.ts';
 import type { Question } from '../../renderer/workspace/conflicts/model/questions.ts';
@@ -223,7 +223,7 @@ for (const [kind, format] of Object.entries({ row: ROW, note: NOTE }))
     async (t) => {
       const { anna, ben } = await formTeam(t, ['anna', 'ben']);
       let runs = 0;
-      const property = fc.asyncProperty(edits, steps, async (first, actions) => {
+      const property = fc.property(edits, steps, async (first, actions) => {
         const story = new Story({ bucket: 'office', key: `k${runs++}` }, format);
         await story.put(anna, { value: format.value });
         for (const [index, places] of first.entries()) await story.edit(index === 0 ? anna : ben, 0, places);

@@ -1,7 +1,7 @@
 /** Compares the row cache with fresh scans among whole members, and counts the reads that it saves. */
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Engine } from '../../main/base/engine/engine.ts';
 import { execute, unlessRefused } from '../../main/base/engine/outcomes.ts';
 import type { RecordRow } from '../../main/contract/index.ts';
@@ -179,7 +179,7 @@ for (const seed of [1, 2, 3, 4])
     const caches = [open(), open({ bytesMax: 6_000 }), open({ hasNotices: false })];
     let guest: Device | undefined;
     let proofs = 0;
-    const steps = fc.sample(step, { seed: seed * Number(process.env['TEST_SEED'] ?? 1), numRuns: 40, unbiased: true });
+    const steps = await fc.sample(fc.noBias(step), { seed: seed * Number(process.env['TEST_SEED'] ?? 1), numRuns: 40 });
     for (const [at, { kind, by, from, to }] of steps.entries()) {
       const [device, name] = [team.devices[by]!, { bucket, key: `r${from}` }];
       const changes: Record<typeof kind, () => Promise<unknown>> = {

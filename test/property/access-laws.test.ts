@@ -1,7 +1,7 @@
 /** AX-1: whatever administrators do apart, gossip brings all members to the same access. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ACCESS_LEVELS } from '../../p2p/access/statement.ts';
 import { ENABLE, grant, logOf, Logs, NAMES } from '../unit/p2p/access/logs.ts';
 
@@ -30,8 +30,8 @@ function play(steps: readonly Step[]): Logs {
 const steps = fc.array(step, { maxLength: 60, size: 'max' });
 const RUNS = { seed: 39, numRuns: 150 };
 
-test('AX-1 all members end with the same access, and with an administrator', () => {
-  fc.assert(
+test('AX-1 all members end with the same access, and with an administrator', async () => {
+  await fc.assert(
     fc.property(steps, (some) => {
       const logs = play(some);
       if (!logs.ada.isOn) return;
@@ -44,8 +44,8 @@ test('AX-1 all members end with the same access, and with an administrator', () 
 });
 
 // @tier ci, portable
-test('AX-1 the order of arrival does not matter', () => {
-  fc.assert(
+test('AX-1 the order of arrival does not matter', async () => {
+  await fc.assert(
     fc.property(steps, (some) => {
       const { ada } = play(some);
       const reversed = logOf('ada', ada.statements().toReversed());
@@ -55,8 +55,8 @@ test('AX-1 the order of arrival does not matter', () => {
   );
 });
 
-test('AX-1 a grant that knows all statements changes only its member', () => {
-  fc.assert(
+test('AX-1 a grant that knows all statements changes only its member', async () => {
+  await fc.assert(
     fc.property(steps, name, fc.constantFrom('editor', 'reader', 'admin'), (some, member, access) => {
       const logs = play(some);
       const admin = NAMES.find((one) => logs.ada.isOn && logs.ada.of(one) === 'admin');

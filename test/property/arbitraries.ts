@@ -1,5 +1,5 @@
 /** fast-check arbitraries for the engine's core types, shared by the property tests. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { EPOCH_MAX, HEARTBEAT_MAX, INCARNATION_MAX, SETTINGS_VERSION_MAX } from '../../p2p/bounds.ts';
 import type { CausalContext } from '../../p2p/causality/causal-context.ts';
 import { covers, difference, EMPTY_CONTEXT, only, union } from '../../p2p/causality/causal-context.ts';

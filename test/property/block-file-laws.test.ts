@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { SQLITE_PAGE_BYTES, BlockFile } from '../../main/data/search/block-file.ts';
 import { DataKey, OVERHEAD_BYTES, DATA_KEY_SECRET_BYTES } from '../../storage/cipher/data-key.ts';
 
@@ -41,8 +41,8 @@ const step = fc.record({
   pattern: fc.uint8Array({ minLength: 7, maxLength: 7 }),
 });
 
-test('a block file reads, writes and truncates as a plain file does', () => {
-  fc.assert(
+test('a block file reads, writes and truncates as a plain file does', async () => {
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 30, size: 'max' }), (steps) => {
       let file = fileWith();
       fs.ftruncateSync(plain);
@@ -68,14 +68,14 @@ test('a block file reads, writes and truncates as a plain file does', () => {
   );
 });
 
-test('a changed, torn or moved block cannot be read', () => {
+test('a changed, torn or moved block cannot be read', async () => {
   fileWith().truncate(2 * SQLITE_PAGE_BYTES);
   const stored = fs.readFileSync(path);
   const assertDamaged = (file: BlockFile): void => {
     assert.throws(() => contentOf(file), /damaged/);
     assert.ok(file.isDamaged);
   };
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(stored.length - 1), (at) => {
       assertDamaged(fileWith(stored.with(at, stored.readUInt8(at) ^ 1)));
       if (at % STORED_BYTES > 0) assertDamaged(fileWith(stored.subarray(0, at)));

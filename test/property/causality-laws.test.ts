@@ -1,7 +1,7 @@
 /** CV: checks contexts against plain sets, and objects against a model that keeps full histories. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { fromBase64url } from '../../p2p/bytes/base64url.ts';
 import type { CausalContext } from '../../p2p/causality/causal-context.ts';
 import {
@@ -35,8 +35,8 @@ function same(a: KeyObject, b: KeyObject): void {
   assert.deepEqual(encodeObject(a), encodeObject(b));
 }
 
-test('CV-2 seenTwice is the union of all pairwise intersections', () => {
-  fc.assert(
+test('CV-2 seenTwice is the union of all pairwise intersections', async () => {
+  await fc.assert(
     fc.property(fc.array(context, { maxLength: 5 }), (contexts) => {
       const shared = contexts.flatMap((a, at) => contexts.slice(at + 1).map((b) => difference(a, difference(a, b))));
       assert.ok(contextsEqual(seenTwice(contexts), unionOf(shared)));
@@ -44,8 +44,8 @@ test('CV-2 seenTwice is the union of all pairwise intersections', () => {
   );
 });
 
-test('CV-2 context union is set union, in canonical form', () => {
-  fc.assert(
+test('CV-2 context union is set union, in canonical form', async () => {
+  await fc.assert(
     fc.property(context, context, context, (a, b, c) => {
       assert.deepEqual(setOf(union(a, b)), new Set([...setOf(a), ...setOf(b)]));
       assert.ok(contextsEqual(union(a, b), union(b, a)));
@@ -57,9 +57,9 @@ test('CV-2 context union is set union, in canonical form', () => {
 });
 
 // @tier ci
-test('CV-2 context differences and single writes match set operations', () => {
+test('CV-2 context differences and single writes match set operations', async () => {
   const encoded = (seen: CausalContext): Uint8Array => encodeObject({ context: seen, siblings: [] });
-  fc.assert(
+  await fc.assert(
     fc.property(context, context, dot, (a, b, one) => {
       const [less, each, first, more] = [difference(a, b), only(one), upTo(a, one), withWrite(a, one)];
       assert.deepEqual(setOf(less), new Set([...setOf(a)].filter((name) => !setOf(b).has(name))));
@@ -78,8 +78,8 @@ test('CV-2 context differences and single writes match set operations', () => {
   );
 });
 
-test('CV-3 a write never covers what its context left out', () => {
-  fc.assert(
+test('CV-3 a write never covers what its context left out', async () => {
+  await fc.assert(
     fc.property(context, dot, (seen, made) => {
       const after = withWrite(seen, made);
       const below = UNIVERSE.filter(
@@ -93,9 +93,9 @@ test('CV-3 a write never covers what its context left out', () => {
 });
 
 // @tier ci
-test('CV-4 merge is commutative, associative and idempotent over reachable states', () => {
-  fc.assert(
-    fc.property(actions, fc.infiniteStream(fc.nat()), (script, picks) => {
+test('CV-4 merge is commutative, associative and idempotent over reachable states', async () => {
+  await fc.assert(
+    fc.property(actions, fc.iterator(fc.nat(), { minLength: Infinity }), (script, picks) => {
       const { reached } = run(script);
       const pick = (): KeyObject => reached[Number(picks.next().value) % reached.length] ?? EMPTY_OBJECT;
       for (let round = 0; round < 12; round += 1) {
@@ -111,8 +111,8 @@ test('CV-4 merge is commutative, associative and idempotent over reachable state
 });
 
 // @tier ci
-test('CV-5 after all replicas sync, the siblings are the unreplaced writes', () => {
-  fc.assert(
+test('CV-5 after all replicas sync, the siblings are the unreplaced writes', async () => {
+  await fc.assert(
     fc.property(actions, fc.shuffledSubarray([0, 1, 2], { minLength: 3 }), (script, order) => {
       const { replicas, writes } = run(script);
       const all = order.map((at) => replicas[at] ?? EMPTY_OBJECT).reduce(merge);
@@ -126,8 +126,8 @@ test('CV-5 after all replicas sync, the siblings are the unreplaced writes', () 
   );
 });
 
-test('CV-6 a dropped write was replaced by one that saw it', () => {
-  fc.assert(
+test('CV-6 a dropped write was replaced by one that saw it', async () => {
+  await fc.assert(
     fc.property(actions, (script) => {
       const { replicas, writes } = run(script);
       const live = new Set(survivors(writes));
@@ -141,8 +141,8 @@ test('CV-6 a dropped write was replaced by one that saw it', () => {
   );
 });
 
-test('CV-3 a reply covers its context and its write, and no other sibling', () => {
-  fc.assert(
+test('CV-3 a reply covers its context and its write, and no other sibling', async () => {
+  await fc.assert(
     fc.property(actions, (script) => {
       for (const { dot: made, before, handedIn, answered } of run(script).writes) {
         assert.ok(covers(answered, made));
@@ -154,8 +154,8 @@ test('CV-3 a reply covers its context and its write, and no other sibling', () =
   );
 });
 
-test('CV-3 every other dot that a reply covers was replaced', () => {
-  fc.assert(
+test('CV-3 every other dot that a reply covers was replaced', async () => {
+  await fc.assert(
     fc.property(actions, (script) => {
       const { writes } = run(script);
       for (const { dot: made, handedIn, answered } of writes) {
@@ -191,9 +191,9 @@ test('CV-17 a thousand chained writes beside a sibling do not grow the context',
   assert.ok(seen.upper.size === 1 && seen.except.length <= 1);
 });
 
-test('CV-7 every state is canonical, with equal hashes for equal siblings', () => {
+test('CV-7 every state is canonical, with equal hashes for equal siblings', async () => {
   const ref = keyRef('bucket', 'key', 64);
-  fc.assert(
+  await fc.assert(
     fc.property(actions, (script) => {
       const byHash = new Map<string, Uint8Array>();
       for (const object of run(script).reached) {
@@ -231,8 +231,8 @@ test('CV-5 a hundred writes of two stale clients leave two siblings', () => {
   );
 });
 
-test('CV-6 superseded returns exactly the removed siblings', () => {
-  fc.assert(
+test('CV-6 superseded returns exactly the removed siblings', async () => {
+  await fc.assert(
     fc.property(keyObject, keyObject, (before, after) => {
       const names = new Set(after.siblings.map(({ dot: each }) => dotName(each)));
       assert.deepEqual(
@@ -245,9 +245,9 @@ test('CV-6 superseded returns exactly the removed siblings', () => {
 
 const SEAL = sealOf({ nonce: new Uint8Array(16).fill(1) });
 
-test('CV-8 a token gives its context back for its key only', () => {
+test('CV-8 a token gives its context back for its key only', async () => {
   const [ref, other] = [keyRef('b', 'k', 64), keyRef('b', 'another', 64)];
-  fc.assert(
+  await fc.assert(
     fc.property(context, (seen) => {
       const token = contextToken(ref, seen, SEAL);
       const reading = readToken(ref, token, SEAL);
@@ -262,10 +262,10 @@ test('CV-8 a token gives its context back for its key only', () => {
   );
 });
 
-test('CV-8 a cut, changed or invented token is malformed', () => {
+test('CV-8 a cut, changed or invented token is malformed', async () => {
   const ref = keyRef('b', 'k', 64);
   const letters = [...'ABCDEFabcdef0123456789-_=+/ é'];
-  fc.assert(
+  await fc.assert(
     fc.property(context, fc.nat(), fc.constantFrom(...letters), fc.boolean(), (seen, where, letter, cut) => {
       const token = contextToken(ref, seen, SEAL);
       const at = where % token.length;
@@ -279,13 +279,15 @@ test('CV-8 a cut, changed or invented token is malformed', () => {
     }),
     { numRuns: 1_000 },
   );
-  fc.assert(fc.property(fc.string(), (made) => assert.deepEqual(readToken(ref, made, SEAL), { kind: 'malformed' })));
+  await fc.assert(
+    fc.property(fc.string(), (made) => assert.deepEqual(readToken(ref, made, SEAL), { kind: 'malformed' })),
+  );
 });
 
-test('CV-18 a seal belongs to one team and one token', () => {
+test('CV-18 a seal belongs to one team and one token', async () => {
   const ref = keyRef('b', 'k', 64);
   const other = sealOf({ nonce: new Uint8Array(16).fill(2) });
-  fc.assert(
+  await fc.assert(
     fc.property(context, context, (seen, more) => {
       const token = contextToken(ref, seen, other);
       const reading = readToken(ref, token, SEAL);

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { buffer } from 'node:stream/consumers';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { ColumnSpec } from '../../main/contract/index.ts';
 import { importSheet, writeTable } from '../../main/exchange/sheets/index.ts';
 import { notationIn } from '../../main/shared/fields/notation.ts';
@@ -45,10 +45,10 @@ const KINDS: readonly (readonly [ColumnSpec, fc.Arbitrary<unknown>, ...string[]]
   [column('file'), fc.nat().map((n) => `[scan](files/${n}.pdf)`)],
 ];
 
-test('the text of a value is read as that value', () => {
+test('the text of a value is read as that value', async () => {
   for (const notation of NOTATIONS)
     for (const [spec, values] of KINDS)
-      fc.assert(
+      await fc.assert(
         fc.property(values, (value) => {
           assert.deepEqual(readValue(valueText(value, spec, notation), spec, { notation }), {
             json: JSON.stringify(value),
@@ -66,11 +66,13 @@ test('typing, pasting, importing and patching give a text the same value', async
     const bucket = `ways ${seed}`;
     const specs = KINDS.map(([spec]) => spec);
     await member.call('setColumns', { bucket, columns: specs });
-    const texts = KINDS.map(([spec, values, ...spellings]) =>
-      [
-        ...spellings,
-        ...fc.sample(values, { seed, numRuns: 40 }).map((value) => valueText(value, spec, notation)),
-      ].filter((text) => !('readings' in readValue(text, spec, { notation: {} }))),
+    const texts = await Promise.all(
+      KINDS.map(async ([spec, values, ...spellings]) => {
+        const samples = await fc.sample(values, { seed, numRuns: 40 });
+        return [...spellings, ...samples.map((value) => valueText(value, spec, notation))].filter(
+          (text) => !('readings' in readValue(text, spec, { notation: {} })),
+        );
+      }),
     );
     const rows = Array.from({ length: 10 }, (_, at) => texts.map((cells) => cells[at] ?? assert.fail()));
     for (const format of ['csv', 'xlsx'] as const) {

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { createHash, createHmac } from 'node:crypto';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { fromBase64url, toBase64url } from '../../p2p/bytes/base64url.ts';
 import { ByteReader, MalformedError } from '../../p2p/bytes/byte-reader.ts';
 import { ByteWriter } from '../../p2p/bytes/byte-writer.ts';
@@ -72,8 +72,8 @@ function decodes(codec: Codec, bytes: Uint8Array): { readonly value: unknown } |
 for (const codec of codecs) {
   const encoded = codec.value.map((value) => codec.encode(value as never));
 
-  test(`WR-1 ${codec.name}: decoding gives back what was encoded`, () => {
-    fc.assert(
+  test(`WR-1 ${codec.name}: decoding gives back what was encoded`, async () => {
+    await fc.assert(
       fc.property(codec.value, (value) => {
         const bytes = codec.encode(value as never);
         assert.deepEqual(codec.decode(bytes), value);
@@ -89,8 +89,8 @@ for (const codec of codecs) {
   });
 
   // @tier ci
-  test(`WR-2 ${codec.name}: corrupt bytes either decode or throw MalformedError`, () => {
-    fc.assert(
+  test(`WR-2 ${codec.name}: corrupt bytes either decode or throw MalformedError`, async () => {
+    await fc.assert(
       fc.property(fc.oneof({ weight: 4, arbitrary: mutated(encoded) }, fc.uint8Array({ maxLength: 200 })), (bytes) => {
         const result = decodes(codec, bytes);
         if (result === undefined || codec.name === 'bucket record') return;
@@ -100,8 +100,8 @@ for (const codec of codecs) {
     );
   });
 
-  test(`WR-2 ${codec.name}: truncated input is refused`, () => {
-    fc.assert(
+  test(`WR-2 ${codec.name}: truncated input is refused`, async () => {
+    await fc.assert(
       fc.property(encoded, fc.nat(), (bytes, where) => {
         assert.equal(decodes(codec, bytes.subarray(0, where % Math.max(1, bytes.length))), undefined);
       }),
@@ -135,9 +135,9 @@ function overgrown(value: unknown, dice: () => number): unknown {
 
 for (const codec of codecs.filter(({ name }) => !['object', 'sibling', 'credentials'].includes(name))) {
   // @tier ci
-  test(`WR-10 ${codec.name}: the decoder accepts whatever the encoder does`, () => {
-    fc.assert(
-      fc.property(codec.value, fc.infiniteStream(fc.nat(5)), (value, rolls) => {
+  test(`WR-10 ${codec.name}: the decoder accepts whatever the encoder does`, async () => {
+    await fc.assert(
+      fc.property(codec.value, fc.iterator(fc.nat(5), { minLength: Infinity }), (value, rolls) => {
         const grown = overgrown(value, () => rolls.next().value ?? 0);
         let bytes: Uint8Array;
         try {
@@ -173,8 +173,8 @@ test('WR-3 a huge claimed length allocates no memory', () => {
   assert.ok(after.arrayBuffers - before.arrayBuffers < 64 * 1024 * 1024);
 });
 
-test('WR-4 numbers: every varint, in its shortest form only', () => {
-  fc.assert(
+test('WR-4 numbers: every varint, in its shortest form only', async () => {
+  await fc.assert(
     fc.property(fc.oneof(fc.maxSafeNat(), fc.nat(300)), (value) => {
       const bytes = new ByteWriter().varint(value).finish();
       assert.equal(new ByteReader(bytes).varint(), value);
@@ -226,8 +226,8 @@ test('WR-6 decoded values are plain objects with declared fields', () => {
   ]);
 });
 
-test('WR-7 base64url is Node’s, in its canonical form only', () => {
-  fc.assert(
+test('WR-7 base64url is Node’s, in its canonical form only', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 70 }), (bytes) => {
       const text = Buffer.from(bytes).toString('base64url');
       assert.equal(toBase64url(bytes), text);
@@ -235,7 +235,7 @@ test('WR-7 base64url is Node’s, in its canonical form only', () => {
       assert.equal(fromBase64url(`${text}=`), undefined);
     }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ maxLength: 12 }), (text) => {
       const read = fromBase64url(text);
       assert.ok(read === undefined || Buffer.from(read).toString('base64url') === text);
@@ -243,12 +243,12 @@ test('WR-7 base64url is Node’s, in its canonical form only', () => {
   );
 });
 
-test('WR-1 text is always encoded as a length and UTF-8', () => {
+test('WR-1 text is always encoded as a length and UTF-8', async () => {
   const texts = fc.oneof(
     fc.string({ unit: 'binary', maxLength: 600 }),
     fc.string({ unit: 'binary-ascii', maxLength: 600 }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(texts, (text) => {
       const utf8 = Buffer.from(text, 'utf8');
       const expected = new ByteWriter().bytes(utf8).finish();
@@ -258,8 +258,8 @@ test('WR-1 text is always encoded as a length and UTF-8', () => {
   );
 });
 
-test('WR-1 short copies share buffers but never content', () => {
-  fc.assert(
+test('WR-1 short copies share buffers but never content', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.uint8Array({ maxLength: 6_000 }), { maxLength: 12 }), (all) => {
       const copies = all.map(sharedCopy);
       const before = all.map((bytes) => Uint8Array.from(bytes));
@@ -269,11 +269,11 @@ test('WR-1 short copies share buffers but never content', () => {
   );
 });
 
-test('WR-1 short hashes and seals match SHA-256 and HMAC across calls', () => {
+test('WR-1 short hashes and seals match SHA-256 and HMAC across calls', async () => {
   const nonce = new Uint8Array(32).fill(5);
   const seal = sealOf({ nonce });
   const key = createHmac('sha256', nonce).update('ringleaf context').digest();
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
       assert.deepEqual(Buffer.from(shortHash(bytes, 32)), createHash('sha256').update(bytes).digest());
       assert.deepEqual(Buffer.from(seal(bytes)), createHmac('sha256', key).update(bytes).digest().subarray(0, 8));

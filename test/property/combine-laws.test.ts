@@ -1,7 +1,7 @@
 /** Two people edit a generated workbook, and one follows Combine's checklist in a simple model of a spreadsheet. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { WorkbookChange } from '../../main/contract/index.ts';
 import { compareWorkbooks } from '../../main/exchange/sheets/comparison/compare.ts';
 import { SheetCells } from '../../main/exchange/sheets/comparison/sheet-cells.ts';
@@ -24,8 +24,8 @@ const edits = fc.array(
 type Shape = typeof shapes extends fc.Arbitrary<infer T> ? T : never;
 type Edits = typeof edits extends fc.Arbitrary<infer T> ? T : never;
 
-test('following the checklist yields every undisputed change, and totals that cover every row', () => {
-  fc.assert(
+test('following the checklist yields every undisputed change, and totals that cover every row', async () => {
+  await fc.assert(
     fc.property(shapes, edits, edits, (shape, adasEdits, bensEdits) => {
       const base = Array.from({ length: shape.entries }, (_, at): Entry => [`Job ${at}`, 10 + at, 50 + at]);
       const [ada, ben] = [edited(base, adasEdits, 100), edited(base, bensEdits, 200)];

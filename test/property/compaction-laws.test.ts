@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { covers, type DotRange, only, unionOf } from '../../p2p/causality/causal-context.ts';
 import { compacted } from '../../p2p/causality/key-object.ts';
 
@@ -11,8 +11,8 @@ const contextOf = (maxLength: number) =>
   fc.array(dot, { maxLength, size: 'max' }).map((dots) => unionOf(dots.map(only)));
 const sibling = fc.record({ dot, seen: contextOf(5) }).map((clock) => ({ ...FACTS, ...clock }));
 
-test('a read closes exactly the gaps that the key covers and that no sibling is or has seen', () => {
-  fc.assert(
+test('a read closes exactly the gaps that the key covers and that no sibling is or has seen', async () => {
+  await fc.assert(
     fc.property(contextOf(80), fc.array(sibling, { maxLength: 3 }), (context, siblings) => {
       const used = siblings.flatMap((one) => [one.seen, only(one.dot)]);
       const isNeeded = ({ actor, from, to }: DotRange): boolean =>

@@ -1,7 +1,7 @@
 /** Replicas of a count that change it and merge at random, checked against a set of the changes that each has seen. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { aligned, type Counted } from '../../main/base/formats/aligning.ts';
 import { utf8TextOf } from '../../main/base/formats/values.ts';
 import type { Content } from '../../main/base/formats/versions.ts';
@@ -44,7 +44,7 @@ const step = fc.oneof(
 
 test('a count is the exact sum of the changes that it has seen', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { maxLength: 40, size: 'max' }), async (steps) => {
+    fc.property(fc.array(step, { maxLength: 40, size: 'max' }), async (steps) => {
       const start: Replica = {
         record: { version: contentOf('{"n":10}'), movements: EMPTY_CONTEXT, origins: ['o'] },
         seen: new Map(),

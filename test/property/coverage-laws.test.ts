@@ -2,7 +2,7 @@
 /** Checks team-wide lists against an oracle, for any placement, stale copies, silent members and page size. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { utf8Encode } from '../../p2p/bytes/utf8.ts';
 import type { ConflictsOutcome, ListOutcome, RowName } from '../../p2p/kernel/commands.ts';
 import { CoverageTeam } from '../sim/reports/coverage-team.ts';
@@ -98,8 +98,8 @@ function pageThrough(
   throw new Error('pagination did not terminate');
 }
 
-test('CQ-1 paging gives each key once, in byte order', () => {
-  fc.assert(
+test('CQ-1 paging gives each key once, in byte order', async () => {
+  await fc.assert(
     fc.property(
       fc.integer({ min: 1, max: 6 }),
       fates,
@@ -128,8 +128,8 @@ test('CQ-1 paging gives each key once, in byte order', () => {
   );
 });
 
-test('CQ-5 `partial` lists exactly the partitions for which no owner replied', () => {
-  fc.assert(
+test('CQ-5 `partial` lists exactly the partitions for which no owner replied', async () => {
+  await fc.assert(
     fc.property(
       fc.integer({ min: 2, max: 6 }),
       fates,
@@ -171,9 +171,9 @@ test('CQ-5 `partial` lists exactly the partitions for which no owner replied', (
   );
 });
 
-test('CQ-1 writes while paging leave the other rows in place', () => {
+test('CQ-1 writes while paging leave the other rows in place', async () => {
   const change = fc.record({ key, live: fc.constantFrom(0, 1) });
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.integer({ min: 1, max: 5 }),
       fates,
@@ -209,8 +209,8 @@ test('CQ-1 writes while paging leave the other rows in place', () => {
   );
 });
 
-test('CQ-6 paging gives each open conflict once', () => {
-  fc.assert(
+test('CQ-6 paging gives each open conflict once', async () => {
+  await fc.assert(
     fc.property(
       fc.integer({ min: 1, max: 6 }),
       fates,

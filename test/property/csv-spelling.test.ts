@@ -1,7 +1,7 @@
 /** The merge of a CSV file invents no cell, and neither undoes nor spreads a respelling without a question. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { csvRows } from '../../main/shared/csv/csv-rows.ts';
 import { mergeModel } from '../../renderer/workspace/conflicts/model/merge-model.ts';
 import { computeMergeOutcome } from '../../renderer/workspace/conflicts/model/outcome.ts';
@@ -50,12 +50,12 @@ function meaningsOf([id, name, price = '', date = '', shelf]: readonly string[],
   return [id, name, Math.round(number * 100), day, shelf];
 }
 
-test('a merge has everybody’s values, and changes a spelling only as the user chooses', () => {
+test('a merge has everybody’s values, and changes a spelling only as the user chooses', async () => {
   const who = fc.constantFrom(0, 1, 2, undefined, undefined);
   const values = { cents: fc.integer({ min: 1, max: 40 }).map((n) => n * 10), day: fc.integer({ min: 1, max: 27 }) };
   const row = fc.record({ ...values, adder: who, renamer: who, pricer: who, postponer: who });
   const formats = fc.array(fc.constantFrom(...FORMATS), { minLength: 3, maxLength: 4 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(row, { maxLength: 6 }), formats, (plan, [original, ...saved]) => {
       // Prices that only one person respells are ordinary edits if another respells other cells: see merge-cells.test.ts.
       const repricers = saved.filter(({ price }) => price(UNTOUCHED.cents) !== original!.price(UNTOUCHED.cents));

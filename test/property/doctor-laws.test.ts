@@ -1,7 +1,7 @@
 /** DR: no input, however odd, crashes the doctor or makes it report an unhealthy device as healthy. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { diagnose } from '../../main/server/status/diagnose.ts';
 import type {
   DialFact,
@@ -130,8 +130,8 @@ function assertSound(findings: readonly Finding[]): void {
 
 const readable = (some: DoctorFacts): boolean => !/undefined|NaN|\[object/.test(JSON.stringify(some));
 
-test('no input crashes the doctor, and each finding appears once', () => {
-  fc.assert(
+test('no input crashes the doctor, and each finding appears once', async () => {
+  await fc.assert(
     fc.property(facts.filter(readable), (some) => {
       const findings = diagnose(some);
       assertSound(findings);
@@ -142,8 +142,8 @@ test('no input crashes the doctor, and each finding appears once', () => {
 });
 
 // @tier ci, portable
-test('"nothing is wrong" is reported only for a healthy device', () => {
-  fc.assert(
+test('"nothing is wrong" is reported only for a healthy device', async () => {
+  await fc.assert(
     fc.property(facts, (some) => {
       const findings = diagnose(some);
       if (!findings.some(({ id }) => id === 'all-well')) return;
@@ -176,8 +176,8 @@ const folderFacts: fc.Arbitrary<FolderFacts> = fc.record(
   plain,
 );
 
-test('if the member is not running, the doctor always gives a reason', () => {
-  fc.assert(
+test('if the member is not running, the doctor always gives a reason', async () => {
+  await fc.assert(
     fc.property(folderFacts, (some) => {
       const findings = folderFindings(some);
       assertSound(findings);

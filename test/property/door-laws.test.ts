@@ -1,7 +1,7 @@
 /** WR-10: any input that passes validation can be encoded, and then decoded by peers and from disk. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { importCommand } from '../../main/exchange/backup/backup-line.ts';
 import { CALLS } from '../../main/server/api/calls.ts';
 import { checkParams } from '../../main/base/formats/schemas.ts';
@@ -53,8 +53,8 @@ function letIn<T>(door: () => T): T | undefined {
 
 const travels = (message: Message): void => assert.deepEqual(decodeMessage(encodeMessage(message)), message);
 
-test('WR-10 an accepted team name round-trips in team credentials and invites', () => {
-  fc.assert(
+test('WR-10 an accepted team name round-trips in team credentials and invites', async () => {
+  await fc.assert(
     fc.property(name, (given) => {
       const params = letIn(() => checkParams(CALLS.createTeam.params, { name: given }));
       if (params === undefined) return;
@@ -77,14 +77,14 @@ test('WR-10 an accepted team name round-trips in team credentials and invites', 
   );
 });
 
-test('WR-10 accepted device options round-trip in the member record', () => {
+test('WR-10 accepted device options round-trip in the member record', async () => {
   const title = mostly('n', textAt(128));
   const weight = mostly('1', fc.constantFrom('0', '64', '65', '0.1', '-1'));
   const options = fc.record(
     { name: title, person: title, zone: title, machine: title, 'create-team': title, weight },
     { requiredKeys: [] },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(options, (given) => {
       const argv = Object.entries(given).map(([option, value]) => `--${option}=${value}`);
       const start = letIn(() => parseStartOptions(argv, {}));
@@ -120,8 +120,8 @@ test('WR-10 accepted device options round-trip in the member record', () => {
   );
 });
 
-test('WR-10 accepted bucket names and keys round-trip in messages', () => {
-  fc.assert(
+test('WR-10 accepted bucket names and keys round-trip in messages', async () => {
+  await fc.assert(
     fc.property(mostly('b', textAt(128)), mostly('k', textAt(1_024)), (bucketName, keyName) => {
       const params = letIn(() => checkParams(CALLS.placement.params, { bucket: bucketName, key: keyName }));
       if (params === undefined) return;
@@ -146,7 +146,7 @@ test('WR-10 accepted bucket names and keys round-trip in messages', () => {
   );
 });
 
-test('WR-10 accepted bucket settings round-trip in the bucket record', () => {
+test('WR-10 accepted bucket settings round-trip in the bucket record', async () => {
   const count = fc.constantFrom(0, 1, 3, 99, 100, 101, 255, 'one', 'quorum', 'all', 'any');
   const given = fc.record(
     {
@@ -158,7 +158,7 @@ test('WR-10 accepted bucket settings round-trip in the bucket record', () => {
     },
     { requiredKeys: [] },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(given, (change) => {
       const params = letIn(() => checkParams(CALLS.setBucket.params, { bucket: 'b', ...change }));
       if (params === undefined) return;
@@ -171,7 +171,7 @@ test('WR-10 accepted bucket settings round-trip in the bucket record', () => {
   );
 });
 
-test('WR-10 an accepted put round-trips when it is forwarded', () => {
+test('WR-10 an accepted put round-trips when it is forwarded', async () => {
   const given = {
     contentType: mostly('text/plain', textAt(255)),
     writeId: mostly('w', textAt(64)),
@@ -179,7 +179,7 @@ test('WR-10 an accepted put round-trips when it is forwarded', () => {
     w: mostly<number | string>(1, fc.constantFrom(100, 101, 255, 'all')),
   };
   const params = fc.record(given, { requiredKeys: ['contentType'] });
-  fc.assert(
+  await fc.assert(
     fc.property(params, (given) => {
       const put = letIn(() =>
         checkParams(CALLS.put.params, { bucket: 'b', key: 'k', value: 'v', encoding: 'utf8', ...given }),
@@ -206,7 +206,7 @@ test('WR-10 an accepted put round-trips when it is forwarded', () => {
   );
 });
 
-test('WR-10 an accepted backup line round-trips when forwarded and stored', () => {
+test('WR-10 an accepted backup line round-trips when forwarded and stored', async () => {
   const dot = fc
     .tuple(textAt(32), fc.constantFrom(0, 1, Number.MAX_SAFE_INTEGER))
     .map(([actor, counter]) => `${actor}:${counter}`);
@@ -221,7 +221,7 @@ test('WR-10 an accepted backup line round-trips when forwarded and stored', () =
       fc.constantFrom('+275760-09-13T00:00:00.000Z', '+999999-01-01T00:00:00Z'),
     ),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(given, (fields) => {
       const line = JSON.stringify({
         bucket: 'b',

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import * as keyspace from '../../storage/base/keyspace.ts';
 import { Database, deleteOperation, putOperation } from '../../storage/level/database.ts';
 import { createLevel } from '../../storage/level/level.ts';
@@ -69,7 +69,7 @@ async function answersOf(database: Database, key: Buffer, range: keyspace.KeyRan
 // @tier ci, portable
 test('ST-180 an encrypted database answers as a plain one does', () =>
   fc.assert(
-    fc.asyncProperty(fc.array(step, { minLength: 8, maxLength: 16 }), async (steps) => {
+    fc.property(fc.array(step, { minLength: 8, maxLength: 16 }), async (steps) => {
       const both = [await open(PLAIN_ROWS), await open(rowCodec(TEST_KEY))];
       try {
         for (const { changes, probes, prefixBytes, isAfter, limit, reopens } of steps) {

@@ -1,7 +1,7 @@
 /** Exports random teams with awkward keys, follows every link as Obsidian does, and imports the files again. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { catalogueOf, resolveWrittenTarget } from '../../main/shared/links/resolve.ts';
 import { scanNote } from '../../main/shared/links/scan.ts';
 import { addressTo } from '../../main/shared/links/targets.ts';
@@ -51,7 +51,7 @@ const within = (values: readonly Stored[], only: string | undefined): readonly S
 
 test('every path is valid on every system, and distinct under case folding', async () => {
   await fc.assert(
-    fc.asyncProperty(teams, scopes, fc.boolean(), async (values, only, titles) => {
+    fc.property(teams, scopes, fc.boolean(), async (values, only, titles) => {
       const paths = [...(await exported(values, only, {}, titles)).keys()].map((path) => path.toUpperCase());
       assert.equal(new Set(paths).size, paths.length);
       for (const path of paths) assert.ok(!paths.some((other) => other.startsWith(`${path}/`)), path);
@@ -70,7 +70,7 @@ test('an export that is imported again has the same keys, bytes, types, columns 
     views: [{ id: 'v', name: 'V', layout: 'table' }],
   } as const;
   await fc.assert(
-    fc.asyncProperty(teams, scopes, fc.boolean(), fc.boolean(), async (values, only, hasSchema, titles) => {
+    fc.property(teams, scopes, fc.boolean(), fc.boolean(), async (values, only, hasSchema, titles) => {
       const isDeclared = hasSchema && values.some((one) => one.bucket === 'shed');
       const back = await imported(
         await exported(values, only, isDeclared ? { shed: schema } : {}, titles),
@@ -86,7 +86,7 @@ test('an export that is imported again has the same keys, bytes, types, columns 
 // @tier ci
 test('every link that works in Ringleaf opens the same note or file in Obsidian', async () => {
   await fc.assert(
-    fc.asyncProperty(teams, scopes, fc.boolean(), async (all, only, titles) => {
+    fc.property(teams, scopes, fc.boolean(), async (all, only, titles) => {
       const values = within(all, only);
       const tree = await exported(values, only, {}, titles);
       const paths = [...tree.keys()];

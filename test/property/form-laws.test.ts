@@ -1,7 +1,7 @@
 /** Properties of forms, over random JSON with random formatting. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { readChecklist, type ChecklistItem } from '../../renderer/content/forms/checklist.ts';
 import {
   appendItems,
@@ -103,7 +103,7 @@ const row = fc
 const rows = fc
   .tuple(
     fc.uniqueArray(fc.constantFrom('"a"', '"b"', '"c"', '1', '2.0', '"1"'), { minLength: 1, maxLength: 6 }),
-    fc.infiniteStream(row),
+    fc.iterator(row, { minLength: Infinity }),
     blank,
   )
   .map(([ids, stream, gap]) =>
@@ -162,14 +162,14 @@ function parsed(text: string): unknown {
   }
 }
 
-test('the reader accepts what JSON.parse accepts, and reads the same', () => {
+test('the reader accepts what JSON.parse accepts, and reads the same', async () => {
   const broken = fc
     .tuple(value, fc.nat(), fc.constantFrom('', ',', '"', '}', ']', ':', '01', "'", '\\', '.', 'e', ' ', '\u0000'))
     .map(([text, at, what]) => {
       const place = at % (text.length + 1);
       return text.slice(0, place) + what + text.slice(place + (at % 2));
     });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(value, broken), (text) => {
       fc.pre(!ESCAPED_NAME.test(text));
       const read = parseSource(text);
@@ -208,8 +208,8 @@ test('escaped property names are unescaped', () => {
 });
 
 // @tier ci
-test('an edited item reads back, and others stay', () => {
-  fc.assert(
+test('an edited item reads back, and others stay', async () => {
+  await fc.assert(
     fc.property(checklist, fc.nat(), words, fc.boolean(), (source, pick, text, done) => {
       const items = itemsOf(source);
       const item = items[pick % items.length]!;
@@ -252,8 +252,8 @@ test('an edited item reads back, and others stay', () => {
   );
 });
 
-test('new items are inserted in place, and only done items are cleared', () => {
-  fc.assert(
+test('new items are inserted in place, and only done items are cleared', async () => {
+  await fc.assert(
     fc.property(
       checklist,
       fc.nat(),
@@ -275,8 +275,8 @@ test('new items are inserted in place, and only done items are cleared', () => {
   );
 });
 
-test('an edited field reads back, and others stay', () => {
-  fc.assert(
+test('an edited field reads back, and others stay', async () => {
+  await fc.assert(
     fc.property(record, fc.nat(), value, name, (source, pick, written, other) => {
       const fields = fieldsOf(source);
       const named = new Set(fields.map((field) => field.name));
@@ -309,9 +309,9 @@ test('an edited field reads back, and others stay', () => {
   );
 });
 
-test('a field changes its kind only without loss', () => {
+test('a field changes its kind only without loss', async () => {
   const kinds: readonly FieldKind[] = ['text', 'number', 'boolean', 'date', 'empty', 'json'];
-  fc.assert(
+  await fc.assert(
     fc.property(record, fc.constantFrom(...kinds), (source, kind) => {
       for (const field of fieldsOf(source)) {
         const written = convert(field, kind, '2026-11-20');
@@ -327,8 +327,8 @@ test('a field changes its kind only without loss', () => {
   );
 });
 
-test('text in a field keeps its line breaks', () => {
-  fc.assert(
+test('text in a field keeps its line breaks', async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: fc.constantFrom('a', '\n', '\r', '\r\n', '\t', '\u0001'), maxLength: 8 }), (text) => {
       const shown = text.replaceAll(/\r\n?/g, '\n');
       if (fitsField(text)) assert.equal(fromField(shown, text), text);
@@ -338,10 +338,10 @@ test('text in a field keeps its line breaks', () => {
 });
 
 // @tier ci
-test('edits and additions of different items merge automatically', () => {
+test('edits and additions of different items merge automatically', async () => {
   const type = { contentType: 'application/json' };
   const lossless = checklist.filter((source) => !source.includes('12345678901234567890'));
-  fc.assert(
+  await fc.assert(
     fc.property(lossless, words, words, fc.nat(), (base, one, other, pick) => {
       fc.pre(one.trim() !== other.trim());
       const items = itemsOf(base);

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { ColumnSpec } from '../../main/contract/data/tables.ts';
 import { FormulaError, type FormulaValue } from '../../main/shared/formula/formula-error.ts';
 import { compileFormulas } from '../../main/shared/formula/formulas.ts';
@@ -65,9 +65,9 @@ function evaluate(f: string, values: Record<string, unknown> = {}, g = '1'): For
   }).valueOf('f', { key: 'key', values });
 }
 
-test('any formula gives a valid value for any record', () => {
+test('any formula gives a valid value for any record', async () => {
   const formula = fc.oneof({ arbitrary: expression, weight: 6 }, tokens, fc.string({ unit: 'binary' }));
-  fc.assert(
+  await fc.assert(
     fc.property(formula, expression, record, (f, g, values) => {
       const value = evaluate(f, values, g);
       if (value instanceof FormulaError) {
@@ -81,10 +81,10 @@ test('any formula gives a valid value for any record', () => {
   );
 });
 
-test('decimal arithmetic agrees with integers', () => {
+test('decimal arithmetic agrees with integers', async () => {
   const decimal = (units: bigint, decimals: number): number => Number(`${units}e-${decimals}`);
   const units = fc.bigInt({ min: -9_999_999n, max: 9_999_999n });
-  fc.assert(
+  await fc.assert(
     fc.property(units, units, (cents, mills) => {
       const values = { a: decimal(cents, 2), b: decimal(mills, 3) };
       const product = cents * mills;
@@ -99,8 +99,8 @@ test('decimal arithmetic agrees with integers', () => {
   );
 });
 
-test('a date survives being taken apart, and days add up', () => {
-  fc.assert(
+test('a date survives being taken apart, and days add up', async () => {
+  await fc.assert(
     fc.property(isoDay, isoDay, (d, b) => {
       assert.equal(evaluate('DATE(YEAR(d), MONTH(d), DAY(d))', { d }), d);
       assert.equal(evaluate('d - b', { d, b }), (Date.parse(d) - Date.parse(b)) / 86_400_000);

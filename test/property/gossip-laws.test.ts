@@ -1,7 +1,7 @@
 /** MB: what two gossiping members learn, how many bytes it takes, and which records they trust. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { BucketRegistry } from '../../p2p/membership/bucket-registry.ts';
 import { FACT_HASH_BYTES, FactTree, factRangeOf } from '../../p2p/membership/fact-tree.ts';
 import { FACT_RANGES } from '../../p2p/wire/limits.ts';
@@ -93,8 +93,8 @@ const known = fc.uniqueArray(fc.tuple(fc.integer({ min: 2, max: 90 }), fc.intege
   maxLength: 80,
 });
 
-test('MB-21 an exchange gives both the later of every record', () => {
-  fc.assert(
+test('MB-21 an exchange gives both the later of every record', async () => {
+  await fc.assert(
     fc.property(known, known, (first, second) => {
       const [ours, theirs] = [first, second].map((some) =>
         some.map(([index, incarnation]) => recordOf(index, incarnation)),
@@ -168,14 +168,14 @@ test('MB-21 a forged record is requested only once', () => {
   assert.ok(pair.sent.length < 8, pair.kinds().join(' '));
 });
 
-test('MB-21 any change to a record changes the root', () => {
+test('MB-21 any change to a record changes the root', async () => {
   const rootOf = (record: MemberRecord): string => {
     const records = new Map([[record.member, record]]);
     return Buffer.from(new FactTree(new Roster(team, fakeSigner('m0'), records), new BucketRegistry()).root()).toString(
       'hex',
     );
   };
-  fc.assert(
+  await fc.assert(
     fc.property(
       memberRecord,
       memberRecord,
@@ -199,8 +199,8 @@ test('MB-21 any change to a record changes the root', () => {
   );
 });
 
-test('MB-21 ranges differ exactly where a fact does', () => {
-  fc.assert(
+test('MB-21 ranges differ exactly where a fact does', async () => {
+  await fc.assert(
     fc.property(fc.uniqueArray(fc.nat(500), { minLength: 1, maxLength: 60 }), fc.nat(59), (indexes, which) => {
       const records = indexes.map((index) => recordOf(index));
       const changed = records[which % records.length];
@@ -221,14 +221,14 @@ test('MB-21 ranges differ exactly where a fact does', () => {
   );
 });
 
-test('MB-21 the root depends only on the facts', () => {
+test('MB-21 the root depends only on the facts', async () => {
   const rumoured = fc.record({
     member: fc.integer({ min: 0, max: 12 }),
     incarnation: fc.integer({ min: 1, max: 4 }),
     isLooked: fc.boolean(),
     isRemoved: fc.boolean(),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(rumoured, { maxLength: 40 }), (steps) => {
       const [roster, buckets] = [
         new Roster(team, fakeSigner('m0'), new Map([['m0', recordOf(0)]])),
@@ -325,8 +325,8 @@ test('MB-24 a member broadcasts its changes at once, and nothing else', () => {
   assert.deepEqual(announced, [true, true]);
 });
 
-test('MB-8 a Column behaves like a Map', () => {
-  fc.assert(
+test('MB-8 a Column behaves like a Map', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.tuple(fc.nat(200), fc.nat(255))), fc.constantFrom('number', 'byte'), (writes, kind) => {
       const [column, map] = [new Column(7, kind), new Map<number, number>()];
       for (const [slot, value] of writes) {

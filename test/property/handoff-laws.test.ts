@@ -1,7 +1,7 @@
 /** TR: checks a member's pending transfers against a model that tracks every bucket and partition. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { MalformedError } from '../../p2p/bytes/byte-reader.ts';
 import { classOf } from '../../p2p/ring/scope.ts';
 import type { PendingTransfer, PlacementSnapshot } from '../../p2p/handoff/pending-transfers.ts';
@@ -88,8 +88,8 @@ const step = fc.oneof(
 );
 
 // @tier ci
-test('TR-1 every missing partition is pending, and only owned ones are', () => {
-  fc.assert(
+test('TR-1 every missing partition is pending, and only owned ones are', async () => {
+  await fc.assert(
     fc.property(snapshot, fc.array(step, { maxLength: 12 }), (first, steps) => {
       let [at, transfers] = [first, transfersOfEmptyStore(first, SELF)];
       const model = new Model();
@@ -120,8 +120,8 @@ test('TR-1 every missing partition is pending, and only owned ones are', () => {
 });
 
 // @tier ci
-test('TR-1 while bucket settings are fixed, no complete partition is pending', () => {
-  fc.assert(
+test('TR-1 while bucket settings are fixed, no complete partition is pending', async () => {
+  await fc.assert(
     fc.property(classes, fc.array(fc.oneof(fc.tuple(ring, ring), fc.nat(Q - 1)), { maxLength: 12 }), (fixed, steps) => {
       let at: PlacementSnapshot = { current: ringOf(NAMES), pending: ringOf(NAMES), classes: fixed };
       let transfers = transfersOfEmptyStore(at, SELF);
@@ -162,9 +162,9 @@ test('TR-1 a pending transfer keeps its original source ring', () => {
   assert.ok(later.some(({ source }) => source === r0));
 });
 
-test('TR-6 a completed fetch overlaps every write quorum', () => {
+test('TR-6 a completed fetch overlaps every write quorum', async () => {
   const subset = fc.subarray(NAMES);
-  fc.assert(
+  await fc.assert(
     fc.property(ring, fc.nat(Q - 1), subset, subset, (source, partition, complete, writers) => {
       const transfer: PendingTransfer = {
         scope: { n: 3, bucket: undefined },
@@ -233,7 +233,7 @@ test('TR-6 when all members are joining, each fetches from all others', () => {
 });
 
 // @tier ci
-test('TR-6 the transfer ledger round-trips, and invalid bytes are harmless', () => {
+test('TR-6 the transfer ledger round-trips, and invalid bytes are harmless', async () => {
   const ledger = fc.tuple(snapshot, snapshot, fc.boolean()).map(([before, after, isNew]) => {
     return { snapshot: after, transfers: grow(transfersOfEmptyStore(before, SELF), before, after, SELF), isNew };
   });
@@ -257,12 +257,12 @@ test('TR-6 the transfer ledger round-trips, and invalid bytes are harmless', () 
       [...partitions].sort((a, b) => a - b),
     ]),
   ];
-  fc.assert(
+  await fc.assert(
     fc.property(ledger, (one) => {
       assert.deepEqual(plain(decodeTransferState(encodeTransferState(one), Q)), plain(one));
     }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(mutated(ledger.map(encodeTransferState)), (bytes) => {
       try {
         decodeTransferState(bytes, Q);

@@ -1,7 +1,7 @@
 /** Over random histories, importing a backup changes a key exactly as merging it would. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { contextsEqual, covers, difference, EMPTY_CONTEXT, only, union } from '../../p2p/causality/causal-context.ts';
 import { dotName, parseDot, sameDot } from '../../p2p/causality/dot.ts';
 import { planImport } from '../../p2p/product/import-plan.ts';
@@ -40,8 +40,8 @@ function shown(object: KeyObject): readonly string[] {
 
 const history = actions.map((script) => run(script));
 
-test('an export imported again where it was made writes nothing', () => {
-  fc.assert(
+test('an export imported again where it was made writes nothing', async () => {
+  await fc.assert(
     fc.property(history, ({ reached }) => {
       for (const object of reached) assert.equal(planImport(object, object, false).writes.length, 0);
     }),
@@ -50,8 +50,8 @@ test('an export imported again where it was made writes nothing', () => {
 });
 
 // @tier ci
-test('an import into an empty key restores everything once', () => {
-  fc.assert(
+test('an import into an empty key restores everything once', async () => {
+  await fc.assert(
     fc.property(history, ({ reached }) => {
       for (const backup of reached) {
         const { object } = imported(EMPTY_OBJECT, backup);
@@ -64,8 +64,8 @@ test('an import into an empty key restores everything once', () => {
   );
 });
 
-test('an older export never brings back what was replaced since', () => {
-  fc.assert(
+test('an older export never brings back what was replaced since', async () => {
+  await fc.assert(
     fc.property(history, ({ reached, replicas }) => {
       const newest = replicas.reduce(merge, EMPTY_OBJECT);
       for (const backup of reached) assert.equal(planImport(newest, backup, false).writes.length, 0);
@@ -75,8 +75,8 @@ test('an older export never brings back what was replaced since', () => {
 });
 
 // @tier ci
-test('an import into another history is like a merge', () => {
-  fc.assert(
+test('an import into another history is like a merge', async () => {
+  await fc.assert(
     fc.property(history, fc.nat(), fc.nat(), ({ reached }, a, b) => {
       const [here, backup] = [reached[a % reached.length]!, reached[b % reached.length]!];
       const { object } = imported(here, backup);
@@ -88,8 +88,8 @@ test('an import into another history is like a merge', () => {
   );
 });
 
-test('a partial import followed by a full import equals a merge', () => {
-  fc.assert(
+test('a partial import followed by a full import equals a merge', async () => {
+  await fc.assert(
     fc.property(history, fc.nat(), fc.nat(), fc.nat(), ({ reached }, a, b, cut) => {
       const [here, backup] = [reached[a % reached.length]!, reached[b % reached.length]!];
       const { writes } = planImport(here, backup, false);
@@ -112,7 +112,7 @@ test('a partial import followed by a full import equals a merge', () => {
 });
 
 // @tier ci
-test('a changed file replaces nothing and is added once', () => {
+test('a changed file replaces nothing and is added once', async () => {
   const change = (object: KeyObject): KeyObject => ({
     ...object,
     siblings: object.siblings.map((sibling) => ({
@@ -121,7 +121,7 @@ test('a changed file replaces nothing and is added once', () => {
       value: new Uint8Array([...(sibling.value ?? []), 77]),
     })),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(history, ({ reached }) => {
       for (const now of reached) {
         const { object, written } = imported(now, change(now));
@@ -145,8 +145,8 @@ test('a changed file replaces nothing and is added once', () => {
   );
 });
 
-test('a file replaces only what its context covers', () => {
-  fc.assert(
+test('a file replaces only what its context covers', async () => {
+  await fc.assert(
     fc.property(keyObject, keyObject, (now, backup) => {
       const { object } = imported(now, backup);
       for (const { dot: held } of now.siblings) assert.ok(holdsDot(object, held) || covers(backup.context, held));
@@ -159,9 +159,9 @@ test('a file replaces only what its context covers', () => {
   );
 });
 
-test('an import never wins over a later write', () => {
+test('an import never wins over a later write', async () => {
   const latest = keyObject.map((object) => (object.siblings.length === 0 ? EMPTY_OBJECT : latestOnly(object)));
-  fc.assert(
+  await fc.assert(
     fc.property(latest, latest, (now, backup) => {
       const { object, written } = imported(now, backup, true);
       const time = (one: KeyObject): number => latestOnly(one).siblings.reduce((_, sibling) => stampOf(sibling), -1);
@@ -176,8 +176,8 @@ test('an import never wins over a later write', () => {
   );
 });
 
-test('an import never wins over a later write made during the import', () => {
-  fc.assert(
+test('an import never wins over a later write made during the import', async () => {
+  await fc.assert(
     fc.property(dot, fc.nat(9), fc.nat(9), (at, early, late) => {
       const sibling = (writtenAt: number): StoredSibling => ({
         dot: at,
@@ -228,8 +228,8 @@ test('a write stored under two dots remains one write after an import', () => {
   assert.equal(shown(imported(one, both).object).length, 1);
 });
 
-test('CV-2 a context without some writes covers all others', () => {
-  fc.assert(
+test('CV-2 a context without some writes covers all others', async () => {
+  await fc.assert(
     fc.property(context, fc.array(dot, { maxLength: 6 }), fc.array(dot), (seen, removed, others) => {
       const less = difference(seen, removed.map(only).reduce(union, EMPTY_CONTEXT));
       for (const one of [...removed, ...others]) {
@@ -247,8 +247,8 @@ test('CV-2 a context without some writes covers all others', () => {
   );
 });
 
-test('CV-1 a dot’s name parses back to the dot', () => {
-  fc.assert(
+test('CV-1 a dot’s name parses back to the dot', async () => {
+  await fc.assert(
     fc.property(dot, (one) => assert.deepEqual(parseDot(dotName(one)), one)),
     RUNS,
   );

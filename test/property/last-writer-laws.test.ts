@@ -4,7 +4,7 @@
  */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { CausalContext } from '../../p2p/causality/causal-context.ts';
 import { covers, EMPTY_CONTEXT } from '../../p2p/causality/causal-context.ts';
 import { compareDots, dotName, sameDot } from '../../p2p/causality/dot.ts';
@@ -103,9 +103,9 @@ function run(actions: readonly Step[]): Run {
 
 type Step = typeof script extends fc.Arbitrary<readonly (infer S)[]> ? S : never;
 
-test('CV-4 LW-2 merge is commutative, associative and idempotent, whatever the clocks', () => {
-  fc.assert(
-    fc.property(script, fc.infiniteStream(fc.nat()), (actions, picks) => {
+test('CV-4 LW-2 merge is commutative, associative and idempotent, whatever the clocks', async () => {
+  await fc.assert(
+    fc.property(script, fc.iterator(fc.nat(), { minLength: Infinity }), (actions, picks) => {
       const { reached } = run(actions);
       const pick = (): KeyObject => reached[Number(picks.next().value) % reached.length]!;
       const same = (a: KeyObject, b: KeyObject): void => assert.deepEqual(encodeObject(a), encodeObject(b));
@@ -120,8 +120,8 @@ test('CV-4 LW-2 merge is commutative, associative and idempotent, whatever the c
   );
 });
 
-test('CV-10 LW-1 all replicas show the latest write by stamp, then dot', () => {
-  fc.assert(
+test('CV-10 LW-1 all replicas show the latest write by stamp, then dot', async () => {
+  await fc.assert(
     fc.property(script, (actions) => {
       const { replicas, written } = run(actions);
       const left = latestOnly(replicas.reduce(merge)).siblings;
@@ -132,8 +132,8 @@ test('CV-10 LW-1 all replicas show the latest write by stamp, then dot', () => {
   );
 });
 
-test('CV-10 LW-1 a write is later than all that it saw', () => {
-  fc.assert(
+test('CV-10 LW-1 a write is later than all that it saw', async () => {
+  await fc.assert(
     fc.property(script, (actions) => {
       const { written } = run(actions);
       for (const after of written) {
@@ -175,8 +175,8 @@ test('CV-16 a far future stamp leaves the clock alone', () => {
   assert.ok(machine.stamps.stamp(0) < stampOfWall(NOON_MS + SKEW_MAX_MS));
 });
 
-test('LW-2 no merge drops a write that nothing replaced', () => {
-  fc.assert(
+test('LW-2 no merge drops a write that nothing replaced', async () => {
+  await fc.assert(
     fc.property(script, (actions) => {
       const { replicas, written } = run(actions);
       const { siblings } = replicas.reduce(merge);
@@ -270,13 +270,13 @@ test('LW-6 states of early development versions lose nothing', () => {
   assert.deepEqual(merge(x, { context: x.context, siblings: [] }), x);
 });
 
-test('CV-16 stamps rise while the clock is set back briefly', () => {
+test('CV-16 stamps rise while the clock is set back briefly', async () => {
   const step = fc.record({
     byMs: fc.integer({ min: 1 - SKEW_MAX_MS, max: DAYS_30_MS }),
     writes: fc.nat(20),
     hearsMs: fc.nat(SKEW_MAX_MS),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { minLength: 2, maxLength: 30 }), (steps) => {
       const machine = new Machine();
       let [last, latestMs] = [0, NOON_MS];
@@ -295,8 +295,8 @@ test('CV-16 stamps rise while the clock is set back briefly', () => {
   );
 });
 
-test('CV-16 LW-4 a blind write is stamped near the present time', () => {
-  fc.assert(
+test('CV-16 LW-4 a blind write is stamped near the present time', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.tuple(wallMs, fc.boolean(), fc.nat(20)), { minLength: 2, maxLength: 30 }), (boots) => {
       const machine = new Machine();
       for (const [time, isRestart, writes] of boots) {

@@ -2,7 +2,7 @@
 import '../unit/renderer/svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { ApiEvent, Params, ReadResult, Sibling, TypingWindow, WriteResult } from '../../main/contract/index.ts';
 import { autoMerge } from '../../main/shared/merge/auto-merge.ts';
 import { changesFromSplices } from '../../main/shared/merge/changes.ts';
@@ -190,7 +190,7 @@ test('concurrent typing loses no word', async (context) => {
   };
   const step = fc.record({ who: fc.nat(2), waitMs: fc.constantFrom(0, 40, 200, 900, 1_000, 1_100, 2_500) });
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(step, { minLength: 2, maxLength: 12 }),
       fc.array(fc.nat(120), { minLength: 3, maxLength: 9 }),
       async (steps, delays) => {

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { isDeepStrictEqual } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { admitMember, outlivesRemoval, removeMember } from '../../p2p/membership/admission.ts';
 import { BucketRegistry } from '../../p2p/membership/bucket-registry.ts';
 import { Heartbeats } from '../../p2p/membership/heartbeats.ts';
@@ -61,8 +61,8 @@ const oneMembersRecord = memberRecord.map((record) => {
   return { ...mine, removal, signature: signerOf('ada').sign(recordBody(mine)) };
 });
 
-test('MB-1 merge of member records is commutative, associative and idempotent', () => {
-  fc.assert(
+test('MB-1 merge of member records is commutative, associative and idempotent', async () => {
+  await fc.assert(
     fc.property(oneMembersRecord, oneMembersRecord, oneMembersRecord, (a, b, c) => {
       assert.deepEqual(mergeRecords(a, b), mergeRecords(b, a));
       assert.deepEqual(mergeRecords(mergeRecords(a, b), c), mergeRecords(a, mergeRecords(b, c)));
@@ -96,7 +96,7 @@ test('MB-2 removal beats incarnation, which beats status', () => {
 });
 
 // @tier ci, portable
-test('MB-3 the roster is the same in any order and batches', () => {
+test('MB-3 the roster is the same in any order and batches', async () => {
   const run = fc
     .array(authentic, { maxLength: 14 })
     .chain((records) =>
@@ -106,7 +106,7 @@ test('MB-3 the roster is the same in any order and batches', () => {
         fc.integer({ min: 1, max: 5 }),
       ),
     );
-  fc.assert(
+  await fc.assert(
     fc.property(run, ([records, shuffled, batch]) => {
       const whole = stateOf(learn(records, 99));
       assert.deepEqual(stateOf(learn(shuffled, batch)), whole);
@@ -163,7 +163,7 @@ test('MB-3 an older record in a batch does not override a newer one', () => {
   }
 });
 
-test('MB-4 tampered and unadmitted records are rejected', () => {
+test('MB-4 tampered and unadmitted records are rejected', async () => {
   const changes: readonly ((record: MemberRecord) => MemberRecord)[] = [
     (record) => ({ ...record, said: record.said === 'up' ? 'left' : 'up' }),
     (record) => ({ ...record, incarnation: record.incarnation + 1 }),
@@ -180,7 +180,7 @@ test('MB-4 tampered and unadmitted records are rejected', () => {
         admission: admitMember({ ...team, id: 'another' }, signerOf(record.admission.by), record.member, 7),
       }),
   ];
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(authentic, { maxLength: 6 }),
       authentic,
@@ -334,12 +334,12 @@ test('MB-15 a removed member accepts the proof of its removal, and others have n
   );
 });
 
-test('MB-7 bucket settings converge regardless of arrival order', () => {
+test('MB-7 bucket settings converge regardless of arrival order', async () => {
   const changes = fc.array(
     bucketRecord.map((record) => ({ ...record, bucket: 'b', version: record.version % 3, by: record.by.slice(0, 1) })),
     { maxLength: 8 },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(
       changes.chain((all) => fc.tuple(fc.constant(all), fc.shuffledSubarray(all, { minLength: all.length }))),
       ([all, shuffled]) => {
@@ -358,7 +358,7 @@ test('MB-7 bucket settings converge regardless of arrival order', () => {
   );
 });
 
-test('MB-8 heartbeats: {42,39,35} with {43,40,36} is {43,40,36}, in any order', () => {
+test('MB-8 heartbeats: {42,39,35} with {43,40,36} is {43,40,36}, in any order', async () => {
   const merged = (tables: readonly (readonly number[])[]): number[] => {
     const heartbeats = new Heartbeats();
     for (const table of tables) table.forEach((beat, index) => heartbeats.merge(NAMES[index] ?? '', beat));
@@ -379,7 +379,7 @@ test('MB-8 heartbeats: {42,39,35} with {43,40,36} is {43,40,36}, in any order', 
     ]),
     [43, 40, 36],
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(fc.nat(9), fc.nat(9), fc.nat(9)), { minLength: 1 }), (tables) => {
       const expected = [0, 1, 2].map((index) => Math.max(...tables.map((table) => table[index] ?? 0)));
       assert.deepEqual(merged(tables), expected);

@@ -1,7 +1,7 @@
 /** Entries that somebody inserted together into a JSON array stay together, unless a person chooses otherwise. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { autoMerge } from '../../main/shared/merge/auto-merge.ts';
 import { bothOf } from '../../renderer/workspace/conflicts/model/keep-both.ts';
 import { mergeModel } from '../../renderer/workspace/conflicts/model/merge-model.ts';
@@ -28,12 +28,12 @@ for (const [name, contentType, entryOf] of [
   ['objects', 'application/json', (word: string) => ({ word })],
   ['texts in a plain text file', 'text/plain', (word: string) => word],
 ] as const)
-  test(`inserted runs of ${name} that share only some entries are a question, which can keep them whole`, () => {
+  test(`inserted runs of ${name} that share only some entries are a question, which can keep them whole`, async () => {
     const fileOf = (words: readonly string[]): string =>
       JSON.stringify({ args: words.map((word) => entryOf(word)) }, null, 2);
     // In a text, appending changes the comma of the last line.
     const position = fc.nat(BASE.length - Number(contentType === 'text/plain'));
-    fc.assert(
+    await fc.assert(
       fc.property(runs, position, (added, at) => {
         const files = added.map((words) => fileOf(BASE.toSpliced(at, 0, ...words)));
         const read = { ...textReading(fileOf(BASE), files, contentType), key: 'backup.json' };
@@ -52,9 +52,9 @@ for (const [name, contentType, entryOf] of [
     );
   });
 
-test('keeping both keeps each run whole, wherever it is and whatever else is disputed', () => {
+test('keeping both keeps each run whole, wherever it is and whatever else is disputed', async () => {
   const person = fc.record({ words: run, at: fc.nat(2) });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.tuple(person, person), fc.boolean(), fc.boolean(), (people, isDisputed, isObjects) => {
       fc.pre(sharesSome(people.map(({ words }) => words)));
       const listOf = (words: readonly string[]) => words.map((word) => (isObjects ? { word } : word));
@@ -77,8 +77,8 @@ test('keeping both keeps each run whole, wherever it is and whatever else is dis
   );
 });
 
-test('runs in an array that the base lacks are kept whole', () => {
-  fc.assert(
+test('runs in an array that the base lacks are kept whole', async () => {
+  await fc.assert(
     fc.property(runs, fc.constantFrom({}, { args: null }), fc.boolean(), (added, base, hasBystander) => {
       fc.pre(sharesSome(added));
       const versions = [...added.map((args) => ({ args })), ...(hasBystander ? [{ ...base, other: 'x' }] : [])];
@@ -102,9 +102,9 @@ test('keeping both is not offered if it would split a run that replaces entries'
   assert.deepEqual(bothIn('x old', 'x oak', 'x steel'), ['x', 'oak', 'steel']);
 });
 
-test('a column of several values unites what people add', () => {
+test('a column of several values unites what people add', async () => {
   const specs = [{ field: 'tags', label: 'Tags', kind: 'choices' }] as const;
-  fc.assert(
+  await fc.assert(
     fc.property(runs, (added) => {
       const sorted = added.map((words) => words.toSorted());
       const read = jsonReading(

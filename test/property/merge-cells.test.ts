@@ -1,7 +1,7 @@
 /** No value that somebody wrote in a cell of a CSV file, or as a JSON number, is dropped without a question. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { csvRows } from '../../main/shared/csv/csv-rows.ts';
 import { autoMerge } from '../../main/shared/merge/auto-merge.ts';
 import { mergeModel, type MergeModel } from '../../renderer/workspace/conflicts/model/merge-model.ts';
@@ -42,7 +42,7 @@ function resultsOf(model: MergeModel): string[] {
   return [{}, ...answers.flat()].map((choices) => computeMergeOutcome(model, { ...first, ...choices }).preview);
 }
 
-test('a cell of a CSV file that two people changed is a question, however they spell it', () => {
+test('a cell of a CSV file that two people changed is a question, however they spell it', async () => {
   const edit = fc.record({ row: fc.nat(3), column: fc.nat(2), pick: fc.nat(20), respells: fc.boolean() });
   const person = fc.record({
     edits: fc.array(edit, { maxLength: 3 }),
@@ -60,7 +60,7 @@ test('a cell of a CSV file that two people changed is a question, however they s
     Array.from(csvRows(file, file.includes('\t') ? '\t' : ','))
       .find(({ cells }) => cells[0] === `r${at}`)
       ?.cells.slice(1);
-  fc.assert(
+  await fc.assert(
     fc.property(rows, fc.array(person, { minLength: 2, maxLength: 3 }), (base, people) => {
       const versions = people.map(({ edits, respelled, removed }) => {
         const own = base.map((row) => row.map((text, at) => (at === respelled ? spellingsOf(at, text)[0]! : text)));
@@ -97,7 +97,7 @@ test('a cell of a CSV file that two people changed is a question, however they s
   );
 });
 
-test('a JSON number that one person respelled and another changed or removed is a question', () => {
+test('a JSON number that one person respelled and another changed or removed is a question', async () => {
   const number = fc.constantFrom('1.1', '1.10', '1.2', '2', '2.0');
   const place = fc.record({ base: number, edits: fc.tuple(rarely(number), rarely(fc.option(number))) });
   const documentOf = ([a, b, c]: readonly (string | null)[]): string => {
@@ -105,7 +105,7 @@ test('a JSON number that one person respelled and another changed or removed is 
     return `{${members.filter(Boolean).join(',')}}`;
   };
   const numberIn = (text: string, at: number) => new RegExp(`"${'abc'[at]}":([\\d.]+)`).exec(text)?.[1] ?? null;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.tuple(place, place, place), fc.boolean(), (places, isSwapped) => {
       const people = isSwapped ? [1, 0] : [0, 1];
       const files = people.map((one) =>

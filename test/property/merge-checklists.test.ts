@@ -2,7 +2,7 @@
 /** Whichever controls answer a checklist's questions, the result is a checklist with every undisputed change. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { autoMerge } from '../../main/shared/merge/auto-merge.ts';
 import type { ChecklistItem } from '../../renderer/content/forms/checklist.ts';
 import { shapeOf } from '../../renderer/content/forms/shape.ts';
@@ -59,8 +59,8 @@ function assertMembersKept(
   if (!isTyped) assert.equal(result?.done, count('"done": true') > 0);
 }
 
-test('any answers give a checklist that has each undisputed change', () => {
-  fc.assert(
+test('any answers give a checklist that has each undisputed change', async () => {
+  await fc.assert(
     fc.property(sides, picks, typed, fc.boolean(), (plans, picked, text, isBare) => {
       const version = (dot: string, items: readonly string[]) => {
         const array = `[${[item('first'), item('second'), ...items].join(', ')}]`;

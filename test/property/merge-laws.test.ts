@@ -1,7 +1,7 @@
 /** Properties of merging, over random records and texts. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { ReadResult } from '../../main/contract/index.ts';
 import { cellKey, sameCell, type Cell, type Decision } from '../../main/shared/merge/decision.ts';
 import { canonical, parseLossless, type Json } from '../../main/shared/merge/json-value.ts';
@@ -51,8 +51,8 @@ function same(a: string, b: string): void {
 }
 
 // @tier ci, portable
-test('choosing one sibling everywhere gives that sibling', () => {
-  fc.assert(
+test('choosing one sibling everywhere gives that sibling', async () => {
+  await fc.assert(
     fc.property(fc.option(record, { nil: undefined }), records, (base, values) => {
       const model = mergeModel(jsonReading(base, values));
       model.columns.forEach((column, index) => {
@@ -65,8 +65,8 @@ test('choosing one sibling everywhere gives that sibling', () => {
 });
 
 // @tier ci, portable
-test('choosing one text everywhere gives that text, byte for byte', () => {
-  fc.assert(
+test('choosing one text everywhere gives that text, byte for byte', async () => {
+  await fc.assert(
     fc.property(fc.option(text, { nil: undefined }), texts, (base, values) => {
       const model = mergeModel(textReading(base, values));
       model.columns.forEach((column, index) => {
@@ -77,8 +77,8 @@ test('choosing one text everywhere gives that text, byte for byte', () => {
   );
 });
 
-test('nothing disappears without a rule or a choice', () => {
-  fc.assert(
+test('nothing disappears without a rule or a choice', async () => {
+  await fc.assert(
     fc.property(record, records, (base, values) => {
       const model = mergeModel(jsonReading(base, values));
       for (const { verdict, cells, base: from } of model.decisions) {
@@ -93,14 +93,14 @@ test('nothing disappears without a rule or a choice', () => {
   );
 });
 
-test('without a base, or with an old one, nothing is preselected', () => {
+test('without a base, or with an old one, nothing is preselected', async () => {
   const old = (read: ReadResult): ReadResult => ({ ...read, baseIsOld: true });
   const readings = [
     records.map((v) => jsonReading(undefined, v)),
     texts.map((v) => textReading(undefined, v)),
     texts.map((v) => old(textReading('old', v))),
   ];
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(...readings), (read) => {
       const model = mergeModel(read);
       assert.ok(model.decisions.every(({ verdict }) => verdict.state === 'choose'));
@@ -108,8 +108,8 @@ test('without a base, or with an old one, nothing is preselected', () => {
   );
 });
 
-test('a deletion is never accepted or dropped automatically', () => {
-  fc.assert(
+test('a deletion is never accepted or dropped automatically', async () => {
+  await fc.assert(
     fc.property(record, records, (base, values) => {
       const model = mergeModel(jsonReading(base, [...values.slice(0, 3), undefined]));
       assert.equal(model.existence?.verdict.state, 'choose');
@@ -118,8 +118,8 @@ test('a deletion is never accepted or dropped automatically', () => {
   );
 });
 
-test('merging equal siblings is the identity, and asks only about stocktakings', () => {
-  fc.assert(
+test('merging equal siblings is the identity, and asks only about stocktakings', async () => {
+  await fc.assert(
     fc.property(fc.option(record, { nil: undefined }), record, fc.integer({ min: 2, max: 5 }), (base, value, n) => {
       const model = mergeModel(
         jsonReading(
@@ -140,7 +140,7 @@ test('merging equal siblings is the identity, and asks only about stocktakings',
 });
 
 // @tier ci, portable
-test('the order in which siblings arrive changes nothing', () => {
+test('the order in which siblings arrive changes nothing', async () => {
   const both = fc.oneof(
     fc.tuple(fc.option(record, { nil: undefined }), records).map(([b, v]) => jsonReading(b, v)),
     fc.tuple(fc.option(text, { nil: undefined }), texts).map(([b, v]) => textReading(b, v)),
@@ -150,7 +150,7 @@ test('the order in which siblings arrive changes nothing', () => {
       .shuffledSubarray([...read.siblings], { minLength: read.siblings.length })
       .map((siblings) => [read, { ...read, siblings }] as const),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(shuffled, ([read, other]) => {
       assert.deepEqual(mergeModel(other), mergeModel(read));
       assert.deepEqual(computeMergeOutcome(mergeModel(other), {}), computeMergeOutcome(mergeModel(read), {}));
@@ -158,10 +158,10 @@ test('the order in which siblings arrive changes nothing', () => {
   );
 });
 
-test('edits of different fields merge automatically', () => {
+test('edits of different fields merge automatically', async () => {
   const names = ['a', 'b', 'c', 'd', '__proto__'];
   const edits = fc.tuple(...names.map(() => fc.integer({ min: 1, max: 99 })));
-  fc.assert(
+  await fc.assert(
     fc.property(edits, fc.constantFrom('flat', 'nested', 'rows'), (numbers, shape) => {
       const make = (values: readonly number[]): Json => {
         const entries = names.map((name, index) => [name, values[index] ?? 0] as const);
@@ -179,8 +179,8 @@ test('edits of different fields merge automatically', () => {
 });
 
 // @tier ci, portable
-test('safe merges commute: who wrote which version does not matter', () => {
-  fc.assert(
+test('safe merges commute: who wrote which version does not matter', async () => {
+  await fc.assert(
     fc.property(record, records, fc.nat(), (base, values, turn) => {
       const turned = values.map((_, index) => values[(index + turn) % values.length] ?? null);
       const one = computeMergeOutcome(mergeModel(jsonReading(base, values)), {});
@@ -197,8 +197,8 @@ test('safe merges commute: who wrote which version does not matter', () => {
 });
 
 // @tier ci, portable
-test('safe text merges commute, also in pairs', () => {
-  fc.assert(
+test('safe text merges commute, also in pairs', async () => {
+  await fc.assert(
     fc.property(text, texts, (base, values) => {
       const model = mergeModel(textReading(base, values));
       const whole = computeMergeOutcome(model, {});
@@ -213,8 +213,8 @@ test('safe text merges commute, also in pairs', () => {
   );
 });
 
-test('options hold every version once, and a deletion only answers whether to keep', () => {
-  fc.assert(
+test('options hold every version once, and a deletion only answers whether to keep', async () => {
+  await fc.assert(
     fc.property(fc.option(record, { nil: undefined }), records, (base, values) => {
       const model = mergeModel(jsonReading(base, values));
       for (const question of questionsOf(model)) {
@@ -233,10 +233,10 @@ test('options hold every version once, and a deletion only answers whether to ke
   );
 });
 
-test('binary values are taken whole or all kept', () => {
+test('binary values are taken whole or all kept', async () => {
   const bytes = fc.uint8Array({ maxLength: 4 }).map((value) => Buffer.from(value).toString('base64'));
   const over = { encoding: 'base64', contentType: 'application/x' } as const;
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.option(bytes, { nil: undefined }),
       fc.array(bytes, { minLength: 2, maxLength: 25 }),
@@ -259,8 +259,8 @@ test('binary values are taken whole or all kept', () => {
   );
 });
 
-test('a draft’s choices are never applied to other decisions', () => {
-  fc.assert(
+test('a draft’s choices are never applied to other decisions', async () => {
+  await fc.assert(
     fc.property(record, records, records, fc.nat(4), (base, before, after, column) => {
       const model = mergeModel(jsonReading(base, before));
       const state = { choices: allFrom(model, column % model.columns.length), past: [], typing: null, unplaced: [] };
@@ -278,8 +278,8 @@ test('a draft’s choices are never applied to other decisions', () => {
   );
 });
 
-test('merging never pollutes prototypes', () => {
-  fc.assert(
+test('merging never pollutes prototypes', async () => {
+  await fc.assert(
     fc.property(record, records, (base, values) => {
       const model = mergeModel(jsonReading(base, values));
       const built = parseLossless(valueOf(computeMergeOutcome(model, allFrom(model, 0))));

@@ -1,7 +1,7 @@
 // @tier ci, portable
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { textIn } from '../../main/shared/merge/text-merge.ts';
 import { mergeModel } from '../../renderer/workspace/conflicts/model/merge-model.ts';
 import { phrasingOf, pickedCell } from '../../renderer/workspace/conflicts/passages/phrases.ts';
@@ -27,7 +27,7 @@ const edits = fc.array(fc.tuple(fc.nat(12), fc.nat(2), fc.array(words, { maxLeng
 });
 const wordsIn = (text: string): readonly string[] => text.match(/\*\*.*?\*\*|\[\[.*?\]\]|\S*[^\s.,]/gu) ?? [];
 
-test('any choice of phrases gives only words that somebody wrote, and one person’s phrases give their text', () => {
+test('any choice of phrases gives only words that somebody wrote, and one person’s phrases give their text', async () => {
   let combinations = 0;
   const law = fc.property(
     fc.array(words, { minLength: 6, maxLength: 12 }),
@@ -67,6 +67,6 @@ test('any choice of phrases gives only words that somebody wrote, and one person
       }
     },
   );
-  fc.assert(law, { seed: 1, numRuns: 2_000 });
+  await fc.assert(law, { seed: 1, numRuns: 2_000 });
   assert.ok(combinations > 500, `${combinations}`);
 });

@@ -1,7 +1,7 @@
 /** A merge preserves the JSON formatting of its siblings without changing any value. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { canonical, parseLossless, type Json } from '../../main/shared/merge/json-value.ts';
 import { serializeLike } from '../../main/shared/merge/json-style.ts';
 import type { Choice, Choices } from '../../renderer/workspace/conflicts/model/resolution.ts';
@@ -21,8 +21,8 @@ const written = fc
   .tuple(value, fc.constantFrom('', ' ', '\t'), fc.constantFrom('', '\n', '\r\n'))
   .map(([json, indent, end]) => JSON.stringify(json, null, indent).replaceAll('\n', end === '' ? '\n' : end) + end);
 
-test('the formatted result parses to the merged value', () => {
-  fc.assert(
+test('the formatted result parses to the merged value', async () => {
+  await fc.assert(
     fc.property(value, fc.array(written, { minLength: 1, maxLength: 3 }), (merged, texts) => {
       const text = serializeLike(merged, texts);
       const read = parseLossless(text);

@@ -1,7 +1,7 @@
 /** Laws of the merge of two people's typing. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Splice } from '../../main/shared/merge/changes.ts';
 import { chained, mergeTyping } from '../../renderer/content/text/merge-typing.ts';
 import { applySplices } from '../../renderer/content/text/unsaved.ts';
@@ -30,8 +30,8 @@ function typed(common: string, edits: readonly { at: number; length: number; ins
   return narrowed(common, splices);
 }
 
-test('both windows reach one text, in which no typed letter is lost or repeated', () => {
-  fc.assert(
+test('both windows reach one text, in which no typed letter is lost or repeated', async () => {
+  await fc.assert(
     fc.property(text, editsWith('a'), editsWith('X'), editsWith('Y'), (common, both, one, other) => {
       const [own, others] = [typed(common, [...both, ...one]), typed(common, [...both, ...other])];
       const [mine, theirs] = [applySplices(common, own), applySplices(common, others)];

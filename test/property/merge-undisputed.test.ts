@@ -1,7 +1,7 @@
 /** Questions cover only the disputed lines of a note, or rows of a file, so no answer reverts another change. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { csvRows } from '../../main/shared/csv/csv-rows.ts';
 import { bothOf } from '../../renderer/workspace/conflicts/model/keep-both.ts';
 import { mergeModel } from '../../renderer/workspace/conflicts/model/merge-model.ts';
@@ -31,9 +31,9 @@ const steps = fc.array(
 );
 
 for (const [style, { head, gap, line }] of Object.entries(STYLES)) {
-  test(`whatever cards are chosen, an undisputed change is in the result: ${style}`, () => {
+  test(`whatever cards are chosen, an undisputed change is in the result: ${style}`, async () => {
     const picks = fc.array(fc.nat(11), { minLength: NAMES.length, maxLength: NAMES.length });
-    fc.assert(
+    await fc.assert(
       fc.property(steps, picks, fc.constantFrom(2, 3), fc.constantFrom('', '\n'), (plan, picked, people, end) => {
         // The last paragraph is removed with the blank line above it. An insertion between the two disputes that removal.
         const lastKept = plan.findLast(({ does }) => does !== 'remove');
@@ -79,10 +79,10 @@ for (const [style, { head, gap, line }] of Object.entries(STYLES)) {
 
 for (const [style, { head, gap, line }] of Object.entries(STYLES)) {
   // @tier ci, portable
-  test(`below a renamed heading, a card keeps all edits that it does not dispute: ${style}`, () => {
+  test(`below a renamed heading, a card keeps all edits that it does not dispute: ${style}`, async () => {
     // Each line is kept, or reworded by one of the two people who did not rename the heading.
     const editors = fc.array(fc.nat(2), { minLength: 3, maxLength: NAMES.length });
-    fc.assert(
+    await fc.assert(
       fc.property(editors, fc.nat(2), (plan, renamer) => {
         fc.pre(plan.slice(1).some((who) => who !== renamer));
         const linesOf = (people: readonly number[]): string[] =>
@@ -141,11 +141,11 @@ const FILES = {
 const ROW_EDITS = ['keep', 'edit', 'add', 'remove', 'move', 'dispute', 'dispute note', 'dispute move'] as const;
 
 for (const [style, { type, write, parse }] of Object.entries(FILES)) {
-  test(`whatever is chosen, a file parses, and has each undisputed change and no row twice: ${style}`, () => {
+  test(`whatever is chosen, a file parses, and has each undisputed change and no row twice: ${style}`, async () => {
     const step = fc.record({ does: fc.constantFrom(...ROW_EDITS), who: fc.nat(2), pick: fc.nat(11) });
     const plans = fc.array(step, { minLength: 2, maxLength: NAMES.length });
     const row = (name: string, from = 'town', note = 'a "fine",\nfresh;'): string[] => [name, from, `${note} ${name}`];
-    fc.assert(
+    await fc.assert(
       fc.property(plans, fc.constantFrom(2, 3), (plan, people) => {
         const rows = plan.map(({ does, who }, at) => {
           const [name, author] = [NAMES[at]!, PEOPLE[who % people]!];

@@ -1,7 +1,7 @@
 /** Auto-merge gives the same result on every member for the same versions, and loses nothing. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { autoMerge } from '../../main/shared/merge/auto-merge.ts';
 import type { Version } from '../../main/shared/merge/versions.ts';
 import { mergeModel } from '../../renderer/workspace/conflicts/model/merge-model.ts';
@@ -36,8 +36,8 @@ const apart = fc
       })),
   );
 
-test('the result does not depend on the versions’ order', () => {
-  fc.assert(
+test('the result does not depend on the versions’ order', async () => {
+  await fc.assert(
     fc.property(apart, ({ base, versions }) => {
       assert.deepEqual(autoMerge(versions.toReversed(), base), autoMerge(versions, base));
     }),
@@ -46,8 +46,8 @@ test('the result does not depend on the versions’ order', () => {
 });
 
 // @tier ci, portable
-test('members auto-merge whatever the window would merge without asking', () => {
-  fc.assert(
+test('members auto-merge whatever the window would merge without asking', async () => {
+  await fc.assert(
     fc.property(apart, ({ base, versions }) => {
       const shown = ({ dot, value, contentType }: Version) => sibling(dot, value, { contentType });
       const outcome = computeMergeOutcome(mergeModel(reading(versions.map(shown), shown(base))), {});
@@ -61,9 +61,9 @@ test('members auto-merge whatever the window would merge without asking', () => 
   );
 });
 
-test('a change made by only one side is in the result', () => {
+test('a change made by only one side is in the result', async () => {
   const words = (text: string | undefined): string | undefined => text?.replaceAll('\r\n', '\n');
-  fc.assert(
+  await fc.assert(
     fc.property(apart, ({ base, versions: [one] }) => {
       const same = { ...base, dot: 'y:1' };
       assert.equal(words(one && autoMerge([one, same], base)?.value), words(one?.value ?? undefined));
@@ -72,9 +72,9 @@ test('a change made by only one side is in the result', () => {
   );
 });
 
-test('all releases resolve two competing merges in the same way', () => {
+test('all releases resolve two competing merges in the same way', async () => {
   // When two merges conflict, one of them is the base. The result must match the text that earlier releases produce.
-  fc.assert(
+  await fc.assert(
     fc.property(apart, ({ versions: [one, other] }) => {
       if (one === undefined || other === undefined) return;
       const words = (text: string | null | undefined): string | undefined => text?.replaceAll('\r\n', '\n');
@@ -196,15 +196,16 @@ test('a merged note keeps the line endings of its base', () => {
   );
 });
 
-test('no written text is lost in a merge', () => {
+test('no written text is lost in a merge', async () => {
   const own = (name: string) =>
     fc.array(fc.tuple(fc.nat(4), fc.constantFrom(`${name}1`, `${name}2`)), { maxLength: 3 });
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(fc.constantFrom('Mon', 'Tue', ''), { maxLength: 4 }),
       own('anna'),
       own('ben'),
-      (lines, ...people) => {
+      (lines, anna, ben) => {
+        const people = [anna, ben];
         const texts = people.map((added) =>
           added.reduce<readonly string[]>((text, [at, line]) => text.toSpliced(at, 0, line), lines).join('\n'),
         );
@@ -226,7 +227,7 @@ test('no written text is lost in a merge', () => {
 });
 
 // @tier ci, portable
-test('a merge has only whole lines, each the right number of times', () => {
+test('a merge has only whole lines, each the right number of times', async () => {
   const names = ['milk', 'eggs', 'bread', '', ''];
   const step = fc.record({ do: fc.constantFrom('add', 'change', 'remove', 'space'), at: fc.nat(6) });
   const list = fc
@@ -244,7 +245,7 @@ test('a merge has only whole lines, each the right number of times', () => {
         ? text
         : text.toSpliced(at, 1, ...(what === 'remove' ? [] : [`${name}${index} ${text[at] ?? ''}`]));
     }, lines);
-  fc.assert(
+  await fc.assert(
     fc.property(
       list,
       fc.array(step, { maxLength: 4 }),

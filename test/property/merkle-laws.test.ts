@@ -1,7 +1,7 @@
 /** AE: checks the incrementally updated Merkle tree against one built from scratch. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   differingLeaves,
   EMPTY_ROOT,
@@ -61,8 +61,8 @@ function incremental(puts: readonly { readonly key: string; readonly object: Key
   return { leaves, objects };
 }
 
-test('AE-1 leaves updated by XOR equal leaves computed from scratch', () => {
-  fc.assert(
+test('AE-1 leaves updated by XOR equal leaves computed from scratch', async () => {
+  await fc.assert(
     fc.property(fc.array(put), (puts) => {
       const { leaves, objects } = incremental(puts);
       assert.deepEqual(leaves, fromScratch(objects));
@@ -71,8 +71,8 @@ test('AE-1 leaves updated by XOR equal leaves computed from scratch', () => {
   );
 });
 
-test('AE-2 roots differ exactly when a key does', () => {
-  fc.assert(
+test('AE-2 roots differ exactly when a key does', async () => {
+  await fc.assert(
     fc.property(fc.array(put), fc.array(put), (mine, theirs) => {
       const [a, b] = [incremental(mine), incremental(theirs)];
       const differing = new Set<number>();
@@ -102,8 +102,8 @@ test('AE-3 an empty partition has the empty root', () => {
   assert.deepEqual(differingLeaves(empty, new Uint8Array(LEAF_BYTES * 62)), [62, 63]);
 });
 
-test('AE-4 the same clocks under another key hash differently', () => {
-  fc.assert(
+test('AE-4 the same clocks under another key hash differently', async () => {
+  await fc.assert(
     fc.property(keyObject, (object) => {
       const hashes = ['a', 'b'].map((key) => Buffer.from(clockHash(keyRef('bucket', key, 1), object)).toString('hex'));
       assert.notEqual(hashes[0], hashes[1]);
@@ -111,8 +111,8 @@ test('AE-4 the same clocks under another key hash differently', () => {
   );
 });
 
-test('AE-1 the tree of several buckets is the XOR of theirs', () => {
-  fc.assert(
+test('AE-1 the tree of several buckets is the XOR of theirs', async () => {
+  await fc.assert(
     fc.property(fc.array(put), fc.array(put), (some, others) => {
       const [a, b] = [incremental(some).leaves, incremental(others).leaves];
       assert.deepEqual(sumLeaves([a, b]), xorBytes(a, b));
@@ -151,14 +151,14 @@ function walkDown(
 }
 
 // @tier ci, portable
-test('AE-6 under a large leaf only differing parts are listed', () => {
+test('AE-6 under a large leaf only differing parts are listed', async () => {
   const range: LeafRange = { partition: 0, leaf: 0, path: new Uint8Array() };
   const hashOf = (index: number, version: number): Uint8Array => hashPosition(`${index} ${version}`).slice(0, 8);
   const everything = Array.from({ length: 600 }, (_, index): Entry => ({
     ref: keyRef('bucket', `k${index}`, 1),
     hash: hashOf(index, 1),
   }));
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.uniqueArray(fc.nat(599), { maxLength: 6 }),
       fc.uniqueArray(fc.nat(599), { maxLength: 6 }),
@@ -185,14 +185,14 @@ test('AE-6 under a large leaf only differing parts are listed', () => {
   );
 });
 
-test('AE-6 ranges are split into short runs that contain each range once', () => {
+test('AE-6 ranges are split into short runs that contain each range once', async () => {
   const range = fc
     .record({ partition: fc.nat(2), leaf: fc.nat(63) })
     .map((place): LeafRange => ({ ...place, path: WHOLE_LEAF }));
   const sorted = fc
     .array(range, { maxLength: 80 })
     .map((ranges) => ranges.toSorted((a, b) => a.partition - b.partition || a.leaf - b.leaf));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(sorted, fc.array(range)), (ranges) => {
       const runs = runsOf(ranges);
       assert.deepEqual(runs.flat(), ranges);
@@ -208,8 +208,8 @@ test('AE-6 ranges are split into short runs that contain each range once', () =>
   assert.equal(runsOf(whole).length, 4, 'a partition must be read in four runs');
 });
 
-test('AE-6 groups hold every partition once, in order', () => {
-  fc.assert(
+test('AE-6 groups hold every partition once, in order', async () => {
+  await fc.assert(
     fc.property(fc.uniqueArray(fc.nat(65_535), { maxLength: 300 }), (partitions) => {
       const groups = splitPartitionRuns(partitions);
       assert.deepEqual(groups.flat(), partitions);

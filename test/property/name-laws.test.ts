@@ -1,7 +1,7 @@
 /** Properties of displayed names, over arbitrary Unicode text. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { visible } from '../../main/shared/visible.ts';
 
 const tricky = fc.constantFrom(
@@ -30,15 +30,15 @@ const name = fc
   .map((parts) => parts.join(''));
 const UNSEEN = /[\p{Cc}\p{Zl}\p{Zp}\p{Cs}\u200b\u200e\u200f\u061c\u00ad\u2060\ufeff\u202a-\u202e\u2066\u2067]/u;
 
-test('two different names are displayed differently', () => {
-  fc.assert(
+test('two different names are displayed differently', async () => {
+  await fc.assert(
     fc.property(name, name, (a, b) => assert.equal(visible(a) === visible(b), a === b)),
     { numRuns: 3_000 },
   );
 });
 
-test('a displayed name never looks like another name', () => {
-  fc.assert(
+test('a displayed name never looks like another name', async () => {
+  await fc.assert(
     fc.property(name, (given) => {
       const forged = visible(given);
       assert.equal(visible(forged) === visible(given), forged === given);
@@ -47,8 +47,8 @@ test('a displayed name never looks like another name', () => {
   );
 });
 
-test('a displayed name contains no invisible character', () => {
-  fc.assert(
+test('a displayed name contains no invisible character', async () => {
+  await fc.assert(
     fc.property(name, (given) => {
       const shown = visible(given);
       assert.doesNotMatch(shown, UNSEEN);

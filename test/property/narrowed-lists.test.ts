@@ -1,7 +1,7 @@
 /** Checks that a list which skips unwanted keys shows the same as one that reads them, and reads few rows. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { isFile } from '../../main/shared/content-type.ts';
 import { mayHoldFile } from '../../p2p/product/file-keys.ts';
 import type { Command, ListOutcome } from '../../p2p/kernel/commands.ts';
@@ -56,10 +56,10 @@ for (const members of [1, 3, 6])
     }
   });
 
-test('the engine and the member agree on the content types of files', () => {
+test('the engine and the member agree on the content types of files', async () => {
   const { entry } = makeRow(BUCKET, 'key', PARTITIONS);
   const words = ['application/json', 'text/Markdown', 'text/plain', 'image/png', '+json', ';', ' ', 'x'];
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit: fc.constantFrom(...words), maxLength: 4 }), (contentType) => {
       assert.equal(mayHoldFile({ ...entry, contentType }), isFile(contentType));
     }),
@@ -68,7 +68,7 @@ test('the engine and the member agree on the content types of files', () => {
 });
 
 // @tier ci, portable
-test('CQ-172 a stale owner or fallback changes nothing that a list of all rows shows', () => {
+test('CQ-172 a stale owner or fallback changes nothing that a list of all rows shows', async () => {
   const type = fc.constantFrom('text/plain', 'image/png');
   /** Each member has the key's old state, its new one, or its usual share of the new one. */
   const change = fc.record({
@@ -80,7 +80,7 @@ test('CQ-172 a stale owner or fallback changes nothing that a list of all rows s
   });
   const changes = fc.uniqueArray(change, { selector: ({ index }) => index, minLength: 5, maxLength: 30 });
   const limit = fc.constantFrom(9, 30, 100);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ min: 3, max: 6 }), changes, limit, (members, all, rows) => {
       const team = teamWith(members, 300, 0);
       // All members are queried while one is offline.

@@ -1,7 +1,7 @@
 /** Realistic concurrent edits of a note: lines are moved, sorted and placed under headings. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { autoMerge } from '../../main/shared/merge/auto-merge.ts';
 import type { Version } from '../../main/shared/merge/versions.ts';
 import { interleave } from '../../renderer/content/text/interleave.ts';
@@ -438,9 +438,9 @@ const textOf = (lines: Lines): string => lines.map((line) => `${line}\n`).join('
 const namesIn = (text: string): Lines => text.match(/\S+$/gm) ?? [];
 
 // @tier ci
-test('a merge has every line once, and no deleted line', () => {
+test('a merge has every line once, and no deleted line', async () => {
   const steps = stepsOf(Object.keys(EDITS) as Step[0][]);
-  fc.assert(
+  await fc.assert(
     fc.property(note, fc.tuple(steps, steps), fc.constantFrom('text/markdown', 'text/css'), (base, people, type) => {
       const sides = people.map((own, index) => textOf(edited(base, index === 0 ? 'ann' : 'ben', own)));
       const merged = together(textOf(base), sides, type);
@@ -458,7 +458,7 @@ test('a merge has every line once, and no deleted line', () => {
 });
 
 // @tier ci
-test('lines inserted at the same place stay under their own headings', () => {
+test('lines inserted at the same place stay under their own headings', async () => {
   const headings = (text: string): ReadonlyMap<string, string> => {
     let heading = '';
     return new Map(
@@ -470,7 +470,7 @@ test('lines inserted at the same place stay under their own headings', () => {
     );
   };
   const added = fc.array(fc.constantFrom('#', '-'), { minLength: 1, maxLength: 5 });
-  fc.assert(
+  await fc.assert(
     fc.property(note, fc.nat(9), fc.tuple(added, added), (base, at, people) => {
       // Skip cases that insert a heading above an existing item, whose heading would be ambiguous.
       fc.pre(base[at]?.startsWith('-') !== true || people.every((marks) => !marks.includes('#')));

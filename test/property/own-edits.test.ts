@@ -1,7 +1,7 @@
 /** Properties of undo: whatever others write meanwhile, it reverts only the user's own typing. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   apply,
   changesFromSplices,
@@ -41,8 +41,8 @@ function changing(source: string, { at, length, insert }: AnySplice): Changes {
   return changesFromSplices(source, [{ from, to: Math.min(source.length, from + length), insert }]);
 }
 
-test('concurrent changes converge when rebased onto each other', () => {
-  fc.assert(
+test('concurrent changes converge when rebased onto each other', async () => {
+  await fc.assert(
     fc.property(text, text, text, (base, one, other) => {
       const [a, b] = [changesBetween(base, one), replacement(base, other)];
       const [overB, overA] = transform(a, b);
@@ -77,8 +77,8 @@ function turnedAll(
 }
 
 // @tier ci
-test('undo stops at the latest remote text', () => {
-  fc.assert(
+test('undo stops at the latest remote text', async () => {
+  await fc.assert(
     fc.property(text, fc.array(event, { maxLength: 25 }), (first, events) => {
       let [edits, outside] = [opened(first), first];
       for (const one of events) {
@@ -109,7 +109,7 @@ test('undo stops at the latest remote text', () => {
 });
 
 // @tier ci
-test('remote text is shown, and undo does not remove it', () => {
+test('remote text is shown, and undo does not remove it', async () => {
   const line = fc.nat({ max: 9 });
   const step = fc.oneof(
     fc.record({ is: fc.constant('type' as const), line }),
@@ -117,7 +117,7 @@ test('remote text is shown, and undo does not remove it', () => {
     fc.record({ is: fc.constant('save' as const), line }),
     fc.record({ is: fc.constant('theirs' as const), line }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 25 }), (steps) => {
       let [edits, common, count] = [opened('A\nB\nC\n'), 'A\nB\nC\n', 0];
       const withLine = (source: string, at: number, added: string): string =>
@@ -153,13 +153,13 @@ test('remote text is shown, and undo does not remove it', () => {
 });
 
 // @tier ci
-test('undo and redo produce only values that were actually written', () => {
+test('undo and redo produce only values that were actually written', async () => {
   type Fields = Readonly<Record<string, string>>;
   const step = fc.record({
     is: fc.constantFrom('type', 'type', 'undo', 'redo', 'save', 'theirs'),
     field: fc.constantFrom('a', 'b', 'c'),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 25 }), (steps) => {
       const textOf = (fields: Fields): string => JSON.stringify(fields, null, 1);
       const fieldsOf = (source: string): Fields => JSON.parse(source) as Fields;
@@ -207,8 +207,8 @@ test('undo and redo produce only values that were actually written', () => {
   );
 });
 
-test('typing leaves all other line ends alone', () => {
-  fc.assert(
+test('typing leaves all other line ends alone', async () => {
+  await fc.assert(
     fc.property(
       fc.string({ unit: fc.constantFrom('a', '\n', '\r\n', '\r', '😀'), maxLength: 12 }),
       place,

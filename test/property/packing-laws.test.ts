@@ -2,7 +2,7 @@
 /** Neither sharing nor packing changes a context. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { MalformedError } from '../../p2p/bytes/byte-reader.ts';
 import {
   type CausalContext,
@@ -52,7 +52,7 @@ function assertSame(actual: CausalContext, expected: CausalContext): void {
   assert.deepEqual(new Map(actual.upper), expected.upper);
 }
 
-test('contexts that share a stem give the results of plain ones', () => {
+test('contexts that share a stem give the results of plain ones', async () => {
   assert.ok(shared(AGED).upper instanceof SharedVector);
   const results = ([a, b, c]: Three) => [
     a,
@@ -65,7 +65,7 @@ test('contexts that share a stem give the results of plain ones', () => {
     { upper: new Map(markEntries(a)), except: [] },
     withWrite(a, { actor: 'm', counter: 2 }),
   ];
-  fc.assert(
+  await fc.assert(
     fc.property(context, context, context, (a, b, c) => {
       const plain = results([a, b, c]);
       for (const [at, result] of results([shared(a), shared(b), shared(c)]).entries()) assertSame(result, plain[at]!);
@@ -74,8 +74,8 @@ test('contexts that share a stem give the results of plain ones', () => {
   );
 });
 
-test('a chain of deltas expands to the context that was packed', () => {
-  fc.assert(
+test('a chain of deltas expands to the context that was packed', async () => {
+  await fc.assert(
     fc.property(context, context, context, (a, b, c) => {
       const between = (from: CausalContext, to: CausalContext) => deltaOf({ id: '', context: from }, to);
       const deltas = [between(shared(a), shared(b)), between(b, c)];
@@ -87,9 +87,9 @@ test('a chain of deltas expands to the context that was packed', () => {
   );
 });
 
-test('a damaged context is refused, or decodes to exactly its bytes', () => {
+test('a damaged context is refused, or decodes to exactly its bytes', async () => {
   const whole = encodeContext(shared(AGED));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(whole.length - 1), fc.nat(255), (at, byte) => {
       const bytes = whole.with(at, byte);
       try {

@@ -1,7 +1,7 @@
 /** QP: checks reply counting and target selection against naive models. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { isPossible, quorumSize } from '../../p2p/quorum/quorum-size.ts';
 import { Tally } from '../../p2p/quorum/tally.ts';
 import type { Target } from '../../p2p/quorum/targets.ts';
@@ -17,8 +17,8 @@ test('QP-1 a quorum is the smallest size that always overlaps', () => {
   }
 });
 
-test('QP-1 a quorum size is between one and the number of copies', () => {
-  fc.assert(
+test('QP-1 a quorum size is between one and the number of copies', async () => {
+  await fc.assert(
     fc.property(fc.oneof(word, fc.integer({ min: 1, max: 100 })), fc.nat(100), (spec, copies) => {
       const size = quorumSize(spec, copies);
       assert.ok(size >= 1 && size <= Math.max(1, copies));
@@ -55,8 +55,8 @@ const event = fc.oneof(
   fc.record({ kind: fc.constant('add' as const), target }),
 );
 
-test('QP-3 a primary and its fallbacks count as one reply', () => {
-  fc.assert(
+test('QP-3 a primary and its fallbacks count as one reply', async () => {
+  await fc.assert(
     fc.property(
       fc.uniqueArray(target, { selector: ({ member }) => member }),
       fc.integer({ min: 1, max: 4 }),
@@ -75,8 +75,8 @@ test('QP-3 a primary and its fallbacks count as one reply', () => {
   );
 });
 
-test('QP-3 a tally agrees with a full recount', () => {
-  fc.assert(
+test('QP-3 a tally agrees with a full recount', async () => {
+  await fc.assert(
     fc.property(
       fc.array(target, { maxLength: 4 }),
       fc.integer({ min: 1, max: 4 }),
@@ -149,8 +149,8 @@ const situation = fc
     liveness: (member: string): Liveness => states[members.indexOf(member)] ?? 'down',
   }));
 
-test('QP-4 sloppy requests add one healthy fallback per offline primary', () => {
-  fc.assert(
+test('QP-4 sloppy requests add one healthy fallback per offline primary', async () => {
+  await fc.assert(
     fc.property(situation, ({ list, liveness }) => {
       const targets = chooseTargets(list, liveness, true);
       assert.equal(new Set(targets.map(({ member }) => member)).size, targets.length, 'targets must be unique');
@@ -181,8 +181,8 @@ test('QP-4 sloppy requests add one healthy fallback per offline primary', () => 
   );
 });
 
-test('QP-5 strict requests go only to primaries not known to be down', () => {
-  fc.assert(
+test('QP-5 strict requests go only to primaries not known to be down', async () => {
+  await fc.assert(
     fc.property(situation, ({ list, liveness }) => {
       const targets = chooseTargets(list, liveness, false);
       assert.deepEqual(

@@ -1,7 +1,7 @@
 /** Realistic concurrent edits of records and checklists. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { autoMerge } from '../../main/shared/merge/auto-merge.ts';
 import type { Version } from '../../main/shared/merge/versions.ts';
 
@@ -120,9 +120,9 @@ test('moving an entry to another list conflicts with moving or removing it', () 
 });
 
 // @tier ci
-test('no tag occurs more often in a merge than in any version', () => {
+test('no tag occurs more often in a merge than in any version', async () => {
   const tags = fc.array(fc.constantFrom(...'abcd'), { maxLength: 5 });
-  fc.assert(
+  await fc.assert(
     fc.property(tags, fc.array(tags, { minLength: 2, maxLength: 3 }), (base, lists) => {
       const result = merged(base, ...lists) as readonly string[] | undefined;
       const countIn = (list: readonly string[], tag: string): number => list.filter((one) => one === tag).length;
@@ -163,8 +163,8 @@ const steps = fc.array(fc.tuple(fc.constantFrom(...(Object.keys(EDITS) as Step[0
 });
 
 // @tier ci
-test('a merged list has every item once, with its edits, and no deleted item', () => {
-  fc.assert(
+test('a merged list has every item once, with its edits, and no deleted item', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 2, max: 7 }), steps, steps, fc.boolean(), (length, one, other, hasIds) => {
       const base = Array.from({ length }, (_, index): Item => ({ id: `i${index}`, text: `item ${index}` }));
       const sides = [edited(base, 'ann', one), edited(base, 'ben', other)];

@@ -2,7 +2,7 @@
 /** Moves random keys among notes with random links, and follows every link before and after. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { resolveWrittenTarget } from '../../main/shared/links/resolve.ts';
 import { scanNote } from '../../main/shared/links/scan.ts';
 import { graphOf, moved, nameOf, shown, type Vault } from '../unit/main/shared/links/vault.ts';
@@ -28,9 +28,9 @@ function destinations(vault: Vault, name: string): readonly ReturnType<typeof re
   return scanNote(vault[name] ?? '').links.map((one) => resolveWrittenTarget(one, nameOf(name), graph));
 }
 
-test('after any move each link leads to the same note, and a second rewrite changes nothing', () => {
+test('after any move each link leads to the same note, and a second rewrite changes nothing', async () => {
   const vaults = fc.dictionary(key, note, { minKeys: 4, maxKeys: 12 });
-  fc.assert(
+  await fc.assert(
     fc.property(vaults, fc.uniqueArray(key, { minLength: 1, maxLength: 4 }), (vault, wanted) => {
       const names = Object.keys(vault);
       const targets = wanted.filter((name) => !names.slice(wanted.length).includes(name));

@@ -1,7 +1,7 @@
 /** MB: the key of a removed member cannot admit new members. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ADMITTED_MAX, knownAdmissions, ADMISSION_CHAIN_MAX } from '../../p2p/membership/known-admissions.ts';
 import { decodeTeamRecords, encodeRecords, Roster } from '../../p2p/membership/roster.ts';
 import type { Admission, MemberRecord } from '../../p2p/types.ts';
@@ -69,13 +69,13 @@ const forged = fc
   .map(forge);
 
 // @tier ci
-test('MB-37 a removed member’s key cannot admit devices, in any record order', () => {
+test('MB-37 a removed member’s key cannot admit devices, in any record order', async () => {
   const run = forged
     .map((records) => [...withoutAda(), ...records])
     .chain((all) =>
       fc.tuple(fc.constant(all), fc.shuffledSubarray(all, { minLength: all.length }), fc.integer({ min: 1, max: 5 })),
     );
-  fc.assert(
+  await fc.assert(
     fc.property(run, ([all, shuffled, batch]) => {
       const [whole, pieces] = [learn(all, 99), learn(shuffled, batch)];
       assert.deepEqual(idsOf(whole), ['ben', 'cleo', 'founder']);

@@ -2,7 +2,7 @@
  * A small team with one key: replicas that issue dots, clients with possibly stale contexts, and merges in any order.
  * Each real value is paired with a naive model that keeps full sets of writes.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { CausalContext } from '../../p2p/causality/causal-context.ts';
 import { EMPTY_CONTEXT } from '../../p2p/causality/causal-context.ts';
 import { dotName } from '../../p2p/causality/dot.ts';

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { sha256 } from '@noble/hashes/sha2.js';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { CausalContext } from '../../p2p/causality/causal-context.ts';
 import { EMPTY_CONTEXT } from '../../p2p/causality/causal-context.ts';
 import type { KeyObject, ReplacedWrite, StoredSibling } from '../../p2p/causality/sibling.ts';
@@ -96,8 +96,8 @@ function play(actions: readonly (typeof action extends fc.Arbitrary<infer S> ? S
   return team;
 }
 
-test('CV-11 any number of retries shows one sibling at most', () => {
-  fc.assert(
+test('CV-11 any number of retries shows one sibling at most', async () => {
+  await fc.assert(
     fc.property(fc.array(action, { maxLength: REPLACED_MAX + 4, size: 'max' }), (actions) => {
       const team = play(actions);
       const shown = team.shown().map(({ writeId }) => writeId);
@@ -114,8 +114,8 @@ test('CV-11 any number of retries shows one sibling at most', () => {
 });
 
 // @tier ci, portable
-test('CV-11 a write is hidden only if another write replaced it', () => {
-  fc.assert(
+test('CV-11 a write is hidden only if another write replaced it', async () => {
+  await fc.assert(
     fc.property(fc.array(action, { maxLength: 20, size: 'max' }), (actions) => {
       const team = play(actions);
       const all = team.replicas.reduce(merge).siblings;

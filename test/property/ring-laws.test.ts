@@ -1,7 +1,7 @@
 /** RG: checks the ring against the figures in the Dynamo paper and against naive oracles. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { FailureDomain, VirtualNode } from '../../p2p/ring/hash-ring.ts';
 import { createRing, ownerIndex, preferZones, walkRing } from '../../p2p/ring/hash-ring.ts';
 import { fairShares } from '../../p2p/ring/fair-share.ts';
@@ -48,8 +48,8 @@ function dumbWalk(
   return found.slice(0, limit);
 }
 
-test('RG-4 a ring walk matches a naive implementation', () => {
-  fc.assert(
+test('RG-4 a ring walk matches a naive implementation', async () => {
+  await fc.assert(
     fc.property(
       fc.array(node, { maxLength: 12 }),
       seats,
@@ -64,8 +64,8 @@ test('RG-4 a ring walk matches a naive implementation', () => {
   );
 });
 
-test('RG-3 a position belongs to the first token at or after it', () => {
-  fc.assert(
+test('RG-3 a position belongs to the first token at or after it', async () => {
+  await fc.assert(
     fc.property(fc.array(node, { minLength: 1, maxLength: 12 }), fc.bigInt(0n, 70n), (nodes, position) => {
       const ring = createRing(nodes);
       const expected = ring.findIndex(({ token }) => token >= position);
@@ -74,8 +74,8 @@ test('RG-3 a position belongs to the first token at or after it', () => {
   );
 });
 
-test('RG-5 a zone’s second copy comes after every zone’s first', () => {
-  fc.assert(
+test('RG-5 a zone’s second copy comes after every zone’s first', async () => {
+  await fc.assert(
     fc.property(
       fc.array(node, { minLength: 1, maxLength: 12 }),
       seats,
@@ -105,8 +105,8 @@ const ringMember = fc.record({
 });
 const team = fc.uniqueArray(ringMember, { selector: ({ member }) => member, maxLength: 7 });
 
-test('RG-6 placement follows from the records alone, in any order', () => {
-  fc.assert(
+test('RG-6 placement follows from the records alone, in any order', async () => {
+  await fc.assert(
     fc.property(
       team.chain((members) =>
         fc.tuple(fc.constant(members), fc.shuffledSubarray(members, { minLength: members.length })),
@@ -128,8 +128,8 @@ test('RG-6 placement follows from the records alone, in any order', () => {
   );
 });
 
-test('RG-7 a preference list has min(n, machines) primaries, then fallbacks', () => {
-  fc.assert(
+test('RG-7 a preference list has min(n, machines) primaries, then fallbacks', async () => {
+  await fc.assert(
     fc.property(
       team,
       fc.oneof(fc.constant('all' as const), fc.integer({ min: 1, max: 6 })),
@@ -173,8 +173,8 @@ function toPosition(value: bigint): Uint8Array {
   return Uint8Array.from(Buffer.from(value.toString(16).padStart(32, '0'), 'hex'));
 }
 
-test('RG-2 arcs are (previous, end], by exact arithmetic', () => {
-  fc.assert(
+test('RG-2 arcs are (previous, end], by exact arithmetic', async () => {
+  await fc.assert(
     fc.property(place, ({ partitions, position }) => {
       const leaves = BigInt(partitions * LEAVES_PER_PARTITION);
       // ceil(position · leaves / 2^128) - 1, where position 0 ends the last arc.
@@ -202,9 +202,9 @@ test('RG-2 a partition includes its end, not the next position', () => {
   }
 });
 
-test('RG-1 a key’s place is its hash, and ids are unique', () => {
+test('RG-1 a key’s place is its hash, and ids are unique', async () => {
   const name = fc.string({ maxLength: 6, unit: 'grapheme-ascii' });
-  fc.assert(
+  await fc.assert(
     fc.property(name, name, name, name, (bucket, key, otherBucket, otherKey) => {
       const ref = keyRef(bucket, key, 64);
       assert.deepEqual(ref.position, hashPosition(`${bucket}\0${key}`));
@@ -215,8 +215,8 @@ test('RG-1 a key’s place is its hash, and ids are unique', () => {
   );
 });
 
-test('RG-1 a key’s partition is computed per partition count', () => {
-  fc.assert(
+test('RG-1 a key’s partition is computed per partition count', async () => {
+  await fc.assert(
     fc.property(fc.string({ maxLength: 3 }), fc.constantFrom(1, 64, 1_024), (key, partitions) => {
       const { position, partition, leaf } = keyRef('b', key, partitions);
       assert.deepEqual({ partition, leaf }, arcOf(position, partitions));
@@ -225,9 +225,9 @@ test('RG-1 a key’s partition is computed per partition count', () => {
   );
 });
 
-test('RG-8 keys are ordered by their UTF-8 bytes', () => {
+test('RG-8 keys are ordered by their UTF-8 bytes', async () => {
   const any = text(6);
-  fc.assert(
+  await fc.assert(
     fc.property(any, any, (a, b) => {
       assert.equal(Math.sign(compareText(a, b)), Buffer.compare(Buffer.from(a), Buffer.from(b)));
     }),
@@ -261,9 +261,9 @@ test('RG-9 a join moves partitions only to the new member', () => {
 });
 
 // @tier ci
-test('RG-10 no member exceeds its fair share by more than a tenth', () => {
+test('RG-10 no member exceeds its fair share by more than a tenth', async () => {
   const sized = fc.array(fc.constantFrom(0.5, 1, 2), { minLength: 4, maxLength: 24 });
-  fc.assert(
+  await fc.assert(
     fc.property(sized, fc.integer({ min: 1, max: 4 }), fc.nat(), (weights, n, salt) => {
       const members = weights.map((weight, index): RingMember => ({
         ...equal(index),
@@ -288,9 +288,9 @@ test('RG-10 no member exceeds its fair share by more than a tenth', () => {
   );
 });
 
-test('RG-10 load bounds never put two copies in a zone while another has none', () => {
+test('RG-10 load bounds never put two copies in a zone while another has none', async () => {
   const zoned = fc.array(fc.constantFrom('attic', 'cellar', 'yard', undefined), { minLength: 4, maxLength: 12 });
-  fc.assert(
+  await fc.assert(
     fc.property(zoned, fc.integer({ min: 2, max: 4 }), (zones, n) => {
       const members = zones.map((zone, index): RingMember => ({ ...equal(index), zone }));
       const zoneByMember = new Map(members.map((member) => [member.member, zoneOf(member)]));
@@ -331,8 +331,8 @@ function assertSame(members: readonly RingMember[], partitions: number, n: numbe
 }
 
 // @tier ci
-test('RG-30 placement agrees with a slow search', () => {
-  fc.assert(
+test('RG-30 placement agrees with a slow search', async () => {
+  await fc.assert(
     fc.property(variedTeam, ({ salt, members, isZoned, partitions, n }) => {
       const all = members.map(({ machine, zone, weight, seed }, index): RingMember => ({
         member: `${salt} ${index}`,

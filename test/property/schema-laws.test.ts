@@ -1,7 +1,7 @@
 /** Devices that change a folder's columns and views apart, and merge in any order. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { parseRegisters, encode, joinRegisters, type Registers } from '../../main/base/formats/registers.ts';
 import { SchemaDraft, tableSchemaOf } from '../../main/data/columns/schema-draft.ts';
 import type { SchemaChange, TableSchema } from '../../main/contract/index.ts';
@@ -40,8 +40,8 @@ function changed(registers: Registers, list: readonly SchemaChange[], wallMs: nu
   return typeof stored === 'object' ? stored : assert.fail('the schema is unreadable');
 }
 
-test('the undo of any changes restores the schema', () => {
-  fc.assert(
+test('the undo of any changes restores the schema', async () => {
+  await fc.assert(
     fc.property(changes, changes, (first, second) => {
       const { schema: before } = applyChanges(EMPTY_SCHEMA, first);
       const { schema, undo } = applyChanges(before, second);
@@ -57,8 +57,8 @@ function withoutColours({ columns, views }: TableSchema): TableSchema {
 }
 
 // @tier ci
-test('choices keep their colours, and only unusual ones are listed', () => {
-  fc.assert(
+test('choices keep their colours, and only unusual ones are listed', async () => {
+  await fc.assert(
     fc.property(changes, fc.boolean(), (list, isReplaced) => {
       let registers: Registers = new Map();
       for (const one of list) {
@@ -85,8 +85,8 @@ test('choices keep their colours, and only unusual ones are listed', () => {
 });
 
 // @tier ci
-test('the stored schema equals that of the pure changes, whatever the clock shows', () => {
-  fc.assert(
+test('the stored schema equals that of the pure changes, whatever the clock shows', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.tuple(changes, fc.nat(1_000)), { maxLength: 4 }), (writes) => {
       const stored = writes.reduce<Registers>((registers, [list, ms]) => changed(registers, list, ms), new Map());
       const all = writes.flatMap(([list]) => list);
@@ -97,8 +97,8 @@ test('the stored schema equals that of the pure changes, whatever the clock show
 });
 
 // @tier ci
-test('a replaced list reads back, and replacing it again writes nothing', () => {
-  fc.assert(
+test('a replaced list reads back, and replacing it again writes nothing', async () => {
+  await fc.assert(
     fc.property(changes, changes, (first, second) => {
       const { schema } = applyChanges(EMPTY_SCHEMA, second);
       const draft = new SchemaDraft(changed(new Map(), first, 5), 9);
@@ -114,10 +114,10 @@ test('a replaced list reads back, and replacing it again writes nothing', () => 
 });
 
 // @tier ci
-test('devices that change and merge at random end with the same record', () => {
+test('devices that change and merge at random end with the same record', async () => {
   const device = fc.nat(2);
   const step = fc.record({ at: device, from: fc.option(device), list: fc.array(change), wallMs: fc.nat(5) });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 12, size: 'max' }), (steps) => {
       const devices: Registers[] = [new Map(), new Map(), new Map()];
       const on = (at: number): Registers => devices[at] ?? assert.fail();
@@ -137,10 +137,10 @@ test('devices that change and merge at random end with the same record', () => {
 });
 
 // @tier ci
-test('each device changes its own property, adds a choice and a column, and one moves a column: all survive', () => {
+test('each device changes its own property, adds a choice and a column, and one moves a column: all survive', async () => {
   const own = fc.record({ column: id, value: fc.string(), wallMs: fc.nat(9) });
   const edits = fc.array(own, { minLength: 2, maxLength: 4 });
-  fc.assert(
+  await fc.assert(
     fc.property(edits, id, orNull(id), (devices, moved, after) => {
       const declared = FIELDS.map((column) => ({ column, set: { choices: ['old'] } }));
       const base = changed(new Map(), declared, 5);
@@ -164,10 +164,10 @@ test('each device changes its own property, adds a choice and a column, and one 
 });
 
 // @tier ci, portable
-test('a later declaration of all columns keeps what another device has changed', () => {
+test('a later declaration of all columns keeps what another device has changed', async () => {
   const declare = FIELDS.map((column) => ({ column, set: { label: column, kind: 'number' } }) as const);
   const edit = change.filter((one) => !('remove' in one));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(edit), (edits) => {
       const edited = changed(new Map(), [...declare, ...edits], 1);
       assert.deepEqual(tableSchemaOf(joinRegisters([edited, changed(new Map(), declare, 99)])), tableSchemaOf(edited));

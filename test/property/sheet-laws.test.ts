@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { buffer } from 'node:stream/consumers';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { ColumnSpec, DeclaredKind } from '../../main/contract/index.ts';
 import { exportTable, withoutKeys, writeTable } from '../../main/exchange/sheets/index.ts';
 import { importNow } from '../../main/exchange/sheets/sheet-job.ts';
@@ -162,7 +162,7 @@ for (const format of ['csv', 'xlsx'] as const)
         ? fc.array(anyRow, size)
         : fc.uniqueArray(anyRow, { ...size, selector: ({ title }) => title });
       await fc.assert(
-        fc.asyncProperty(table, (rows) => assertReturnsAsEdited(rows, format, isTitled)),
+        fc.property(table, (rows) => assertReturnsAsEdited(rows, format, isTitled)),
         { seed: 1, numRuns: RUNS[format], endOnFailure: true },
       );
     });

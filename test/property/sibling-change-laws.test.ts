@@ -1,14 +1,14 @@
 /** ST: checks siblings stored as a list of changes against the plain list. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { decodeObject, encodeObject } from '../../p2p/causality/object-codec.ts';
 import { cutObject, joinObject, type SiblingPiece } from '../../p2p/causality/object-pieces.ts';
 import { applyChange, type ChangedTo, encodeChange, nextChange } from '../../storage/rows/sibling-changes.ts';
 import { keyObject } from './arbitraries.ts';
 
-test('ST-130 the pieces of an object join to the same bytes', () => {
-  fc.assert(
+test('ST-130 the pieces of an object join to the same bytes', async () => {
+  await fc.assert(
     fc.property(keyObject, fc.nat(), (object, where) => {
       const bytes = encodeObject(object);
       const pieces = cutObject(bytes) ?? assert.fail('expected a valid object');
@@ -28,8 +28,8 @@ const piece: fc.Arbitrary<SiblingPiece> = fc.record(
 );
 const siblings = fc.array(piece, { maxLength: 12 });
 
-test('ST-130 a change can transform any sibling list into any other', () => {
-  fc.assert(
+test('ST-130 a change can transform any sibling list into any other', async () => {
+  await fc.assert(
     fc.property(siblings, siblings, (before, after) =>
       assert.deepEqual(applyChange(before, encodeChange(before, after)), after),
     ),
@@ -37,8 +37,8 @@ test('ST-130 a change can transform any sibling list into any other', () => {
   );
 });
 
-test('ST-130 each change has at least twice the next one’s size', () => {
-  fc.assert(
+test('ST-130 each change has at least twice the next one’s size', async () => {
+  await fc.assert(
     fc.property(
       fc.array(siblings, { minLength: 1, maxLength: 40 }),
       fc.integer({ min: 40, max: 400 }),

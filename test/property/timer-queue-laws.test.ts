@@ -1,7 +1,7 @@
 /** Checks the timer queue against a list that is re-sorted after each change. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Timer } from '../../p2p/kernel/timer-queue.ts';
 import { TimerQueue } from '../../p2p/kernel/timer-queue.ts';
 
@@ -11,8 +11,8 @@ const action = fc.oneof(
   fc.record({ kind: fc.constant('due' as const), nowMs: fc.nat(20) }),
 );
 
-test('timers run in order of time, then of creation, and cancelled timers never run', () => {
-  fc.assert(
+test('timers run in order of time, then of creation, and cancelled timers never run', async () => {
+  await fc.assert(
     fc.property(fc.array(action, { maxLength: 60, size: 'max' }), (actions) => {
       const queue = new TimerQueue();
       const timers: Timer[] = [];

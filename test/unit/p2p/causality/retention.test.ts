@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { CausalContext } from '../../../../p2p/causality/causal-context.ts';
 import { EMPTY_CONTEXT } from '../../../../p2p/causality/causal-context.ts';
 import type { Retention, VersionMark } from '../../../../p2p/causality/retention.ts';
@@ -82,7 +82,7 @@ test('CV-13 a late version does not displace a long-lived one', () => {
   assert.ok(kept(marks, { versions: 1 }, DAY_MS).includes(3));
 });
 
-test('CV-13 a replaced version is kept for three quarters of its lifetime', () => {
+test('CV-13 a replaced version is kept for three quarters of its lifetime', async () => {
   // From a second to twelve days, each order of magnitude equally often.
   const pause = fc.integer({ min: 0, max: 60 }).map((tenths) => Math.round(1_000 * 10 ** (tenths / 10)));
   const sessions = fc.array(fc.tuple(pause, pause, fc.integer({ min: 1, max: 20 })), {
@@ -90,7 +90,7 @@ test('CV-13 a replaced version is kept for three quarters of its lifetime', () =
     maxLength: 30,
     size: 'max',
   });
-  fc.assert(
+  await fc.assert(
     fc.property(sessions, fc.integer({ min: 1, max: 10 }), (all, versions) => {
       const stood = all.flatMap(([beforeMs, betweenMs, saves]) => [
         beforeMs,
@@ -153,11 +153,11 @@ test('CV-13 the base stays while siblings conflict', () => {
   assert.deepEqual(kept(MARKS, { versions: 0, siblings: [upTo(3), EMPTY_CONTEXT] }), [], 'a blind write has no base');
 });
 
-test('CV-13 within a minute only the oldest, the base and the newest stay', () => {
+test('CV-13 within a minute only the oldest, the base and the newest stay', async () => {
   const marks = fc
     .array(fc.nat(50), { maxLength: 12 })
     .map((times) => times.map((keptAt, index) => mark(index + 1, keptAt)));
-  fc.assert(
+  await fc.assert(
     fc.property(
       marks,
       fc.nat(12),

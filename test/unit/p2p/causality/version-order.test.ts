@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { covers, EMPTY_CONTEXT, union, withWrite } from '../../../../p2p/causality/causal-context.ts';
 import { commonBase } from '../../../../p2p/causality/common-base.ts';
 import type { StoredSibling } from '../../../../p2p/causality/sibling.ts';
@@ -28,7 +28,7 @@ test('CV-9 the base is the causally latest version, despite fast clocks', () => 
   assert.equal(commonBase([written('c', [second], 1), written('d', [second], 2)], [first, second]), second);
 });
 
-test('CV-14 any order of arrival gives one order, never against causality', () => {
+test('CV-14 any order of arrival gives one order, never against causality', async () => {
   const histories = fc
     .array(fc.tuple(fc.nat(100), fc.array(fc.nat(20), { maxLength: 3 })), { maxLength: 9 })
     .map((writes) =>
@@ -40,7 +40,7 @@ test('CV-14 any order of arrival gives one order, never against causality', () =
   const shuffled = histories.chain((all) =>
     fc.tuple(fc.constant(all), fc.shuffledSubarray(all, { minLength: all.length })),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(shuffled, ([all, other]) => {
       const order = newestFirst(all);
       assert.deepEqual(newestFirst(other), order);

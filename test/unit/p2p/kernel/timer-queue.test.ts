@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { TimerQueue } from '../../../../p2p/kernel/timer-queue.ts';
 
 test('QP-17 cancelled timers do not pile up until their time', () => {
@@ -11,12 +11,12 @@ test('QP-17 cancelled timers do not pile up until their time', () => {
 });
 
 // @tier ci, portable
-test('QP-17 rebuilding the heap changes neither which timers run nor their order', () => {
+test('QP-17 rebuilding the heap changes neither which timers run nor their order', async () => {
   const plans = fc.array(fc.record({ atMs: fc.nat(50), isCancelled: fc.boolean() }), {
     minLength: 3_000,
     maxLength: 5_000,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(plans, (plan) => {
       const timers = new TimerQueue();
       const ran: number[] = [];

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Stream } from '@libp2p/interface';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { BootNonces } from '../../../../p2p/libp2p/connections/boot-nonces.ts';
 import { frameHeader, FrameReader } from '../../../../p2p/libp2p/framing/frame-reader.ts';
 import { FrameWriter } from '../../../../p2p/libp2p/framing/frame-writer.ts';
@@ -35,9 +35,9 @@ const inviteArb = fc.record(
 );
 
 // @tier ci, portable
-test('frames are reassembled intact, however the stream is split', () => {
+test('frames are reassembled intact, however the stream is split', async () => {
   const frames = fc.array(fc.uint8Array({ maxLength: 40_000, size: 'max' }), { maxLength: 8 });
-  fc.assert(
+  await fc.assert(
     fc.property(frames, fc.array(fc.integer({ min: 1, max: 30_000 }), { minLength: 1 }), (sent, cuts) => {
       const stream = Buffer.concat(sent.flatMap((frame) => [frameHeader(frame.byteLength), frame]));
       const got: Uint8Array[] = [];
@@ -163,7 +163,7 @@ test('SC-4 small frames that nobody reads are bounded in number', () => {
   assert.equal(writer.droppedFrames, 10);
 });
 
-test('a hello round-trips, and invalid input decodes to undefined', () => {
+test('a hello round-trips, and invalid input decodes to undefined', async () => {
   const hello = fc.record(
     {
       version: fc.integer({ min: 0, max: 255 }),
@@ -172,18 +172,18 @@ test('a hello round-trips, and invalid input decodes to undefined', () => {
     },
     { noNullPrototype: true },
   );
-  fc.assert(fc.property(hello, (one) => assert.deepEqual(decodeHello(encodeHello(one)), one)));
-  fc.assert(fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => void decodeHello(bytes)));
+  await fc.assert(fc.property(hello, (one) => assert.deepEqual(decodeHello(encodeHello(one)), one)));
+  await fc.assert(fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => void decodeHello(bytes)));
   assert.equal(decodeHello(new Uint8Array(70_000)), undefined);
 });
 
-test('an invite round-trips, even with surrounding whitespace', () => {
-  fc.assert(fc.property(inviteArb, (one) => assert.deepEqual(decodeInvite(`\n${encodeInvite(one)} `), one)));
+test('an invite round-trips, even with surrounding whitespace', async () => {
+  await fc.assert(fc.property(inviteArb, (one) => assert.deepEqual(decodeInvite(`\n${encodeInvite(one)} `), one)));
 });
 
-test('SC-8 an invite is parsed from a link or code with line breaks', () => {
+test('SC-8 an invite is parsed from a link or code with line breaks', async () => {
   const breaks = fc.array(fc.tuple(fc.nat(), fc.constantFrom(' ', '\n', '\r\n', '\t', '\u00a0')), { maxLength: 20 });
-  fc.assert(
+  await fc.assert(
     fc.property(inviteArb, breaks, fc.boolean(), (one, cuts, asCode) => {
       const link = encodeInvite(one);
       const text = cuts.reduce(
@@ -221,17 +221,17 @@ test("an invite stores the inviter's id once and restores its addresses", () => 
   );
 });
 
-test('hostile invites give INVITE_INVALID and nothing else', () => {
+test('hostile invites give INVITE_INVALID and nothing else', async () => {
   const refused = (text: string): void => {
     assert.throws(() => decodeInvite(text), InviteInvalidError);
   };
-  fc.assert(fc.property(fc.string(), refused));
-  fc.assert(
+  await fc.assert(fc.property(fc.string(), refused));
+  await fc.assert(
     fc.property(fc.uint8Array(), (bytes) => {
       refused(`ringleaf://join/${Buffer.from(bytes).toString('base64url')}`);
     }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(inviteArb, fc.integer({ min: 1, max: 20 }), (one, cut) => {
       refused(encodeInvite(one).slice(0, -cut));
     }),

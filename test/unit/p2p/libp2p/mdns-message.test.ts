@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { decode, encode } from 'dns-packet';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { decodeMdnsMessage, encodeMdnsAnswer, encodeQuery } from '../../../../p2p/libp2p/discovery/mdns-message.ts';
 
 const SERVICE = '_rl0123456789ab._udp.local';
@@ -58,12 +58,12 @@ test('MB-160 a response carries names as well as addresses', () => {
   });
 });
 
-test('MB-153 decoding arbitrary bytes never throws', () => {
+test('MB-153 decoding arbitrary bytes never throws', async () => {
   const like = Buffer.from(encodeMdnsAnswer(SERVICE, 'x2', [ADDRESS]));
   const damaged = fc
     .tuple(fc.nat(like.length - 1), fc.nat(255))
     .map(([at, byte]) => Buffer.from(like).fill(byte, at, at + 1));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(fc.uint8Array({ maxLength: 200 }), damaged), (bytes) => {
       decodeMdnsMessage(SERVICE, bytes);
     }),

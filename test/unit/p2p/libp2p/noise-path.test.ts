@@ -8,7 +8,7 @@ import { noise, type ICryptoInterface } from '@libp2p/noise';
 import { defaultCrypto } from '@libp2p/noise/crypto';
 import { tcp } from '@libp2p/tcp';
 import { multiaddr } from '@multiformats/multiaddr';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Uint8ArrayList } from 'uint8arraylist';
 import { noiseCipher } from '../../../../p2p/libp2p/tuning/noise-cipher.ts';
 import { coalescingNoise } from '../../../../p2p/libp2p/tuning/coalescing-noise.ts';
@@ -123,7 +123,7 @@ for (const [name, cipher] of [
   ['stock', defaultCrypto],
 ] as const) {
   // @tier ci, portable
-  test(`WR-21 reused buffers never change waiting or received bytes (${name} cipher)`, () => {
+  test(`WR-21 reused buffers never change waiting or received bytes (${name} cipher)`, async () => {
     const size = fc.oneof(fc.integer({ min: 1, max: 300_000 }), fc.constantFrom(1, 65_519, 65_520, 262_076, 262_077));
     const cut = fc.oneof(fc.integer({ min: 1, max: 20 }), fc.integer({ min: 65_500, max: 65_540 }), size);
     const holds = (sizes: readonly number[], cuts: readonly number[]): void => {
@@ -138,6 +138,6 @@ for (const [name, cipher] of [
       }
       assert.ok(path.received().equals(expected) && Buffer.concat(sent).equals(expected));
     };
-    fc.assert(fc.property(fc.array(size, { maxLength: 4 }), fc.array(cut), holds));
+    await fc.assert(fc.property(fc.array(size, { maxLength: 4 }), fc.array(cut), holds));
   });
 }

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { isWrapped, keychainLock, passphraseLock, readWrapped } from '../../../../p2p/libp2p/keys/wrapped-key.ts';
 import type { Unwrapped } from '../../../../p2p/libp2p/keys/wrapped-key.ts';
 
@@ -52,7 +52,7 @@ test('SC-13 a new file costs at least what OWASP asks', async () => {
 test('SC-13 a damaged file is distinguished from a wrong passphrase', async () => {
   const file = (await passphraseLock('correct horse', CHEAP)).wrap(PLAIN);
   await fc.assert(
-    fc.asyncProperty(fc.nat(file.byteLength - 1), fc.integer({ min: 1, max: 255 }), async (at, flip) => {
+    fc.property(fc.nat(file.byteLength - 1), fc.integer({ min: 1, max: 255 }), async (at, flip) => {
       const damaged = file.map((byte, index) => (index === at ? byte ^ flip : byte));
       assert.equal((await unwrap(damaged, 'correct horse')).outcome, 'unreadable');
     }),
@@ -63,7 +63,7 @@ test('SC-13 authenticated parts resist change, and excessive cost is refused', a
   const file = (await passphraseLock('correct horse', CHEAP)).wrap(PLAIN);
   // Flip bytes after the cost parameters, whose limits are tested below.
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.integer({ min: HEAD_BYTES, max: file.byteLength - CHECK_BYTES - 1 }),
       fc.integer({ min: 1, max: 255 }),
       async (at, flip) => {
@@ -155,7 +155,7 @@ test('SC-13 any other bytes are unreadable, whatever their length', async () => 
   const head = Buffer.from('RINGKEY\u0001\u0001\u000a\u0001\u0001', 'latin1');
   const bytes = fc.uint8Array({ maxLength: 2_048 });
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.oneof(
         bytes,
         bytes.map((tail) => new Uint8Array([...head, ...tail])),

@@ -1,7 +1,7 @@
 /** MB-32, MB-33: the user name in a member record. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { PERSON_BYTES_MAX } from '../../../../p2p/bounds.ts';
 import { MalformedError } from '../../../../p2p/bytes/byte-reader.ts';
 import { ByteWriter } from '../../../../p2p/bytes/byte-writer.ts';
@@ -56,11 +56,11 @@ test('MB-32 a record without a person keeps its old bytes', () => {
   assert.deepEqual([second?.status, 'person' in (second ?? {})], ['removed', false]);
 });
 
-test("MB-32 a record's signature covers its user name", () => {
+test("MB-32 a record's signature covers its user name", async () => {
   const team = foundTeam({ name: 'T', partitions: 8, founder: 'ada', nonce: new Uint8Array(16) });
   const ada = fakeSigner('ada');
   const known = (member: string): boolean => member === 'ada';
-  fc.assert(
+  await fc.assert(
     fc.property(memberRecord, person, person, ({ person: _, removal: __, ...record }, name, another) => {
       const admission = admitMember(team, ada, 'ben', 1);
       const signed = signRecord({ ...record, member: 'ben', status: 'up', admission, person: name }, fakeSigner('ben'));

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { encodePairingAnswer, encodeRequest, PAIRING_NONCE_BYTES } from '../../../../p2p/pairing/messages.ts';
 import { PairingJoiner, PairingMember } from '../../../../p2p/pairing/pairing.ts';
 import type { JoinerStep, MemberStep } from '../../../../p2p/pairing/pairing.ts';
@@ -75,12 +75,12 @@ test('SC-161 an answer out of order ends the pairing', () => {
   });
 });
 
-test('SC-162 arbitrary bytes never throw', () => {
+test('SC-162 arbitrary bytes never throw', async () => {
   const like = encodeRequest({ ...BEN, commitment: randomBytes(32) });
   const damaged = fc
     .tuple(fc.nat(like.length - 1), fc.nat(255))
     .map(([at, byte]) => Uint8Array.from(like).fill(byte, at, at + 1));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(fc.uint8Array({ maxLength: 200 }), damaged), (bytes) => {
       assert.ok(['asked', 'broken'].includes(memberAt('M', 'J').take(bytes).kind));
       assert.ok(['compare', 'refused', 'broken'].includes(joinerAt('J', 'M').take(bytes).kind));

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { PriceTree } from '../../../../p2p/ring/price-tree.ts';
 
 const change = fc.record({
@@ -9,8 +9,8 @@ const change = fc.record({
   isLooked: fc.boolean(),
 });
 
-test('RG-30 a price tree finds the same as a linear search', () => {
-  fc.assert(
+test('RG-30 a price tree finds the same as a linear search', async () => {
+  await fc.assert(
     fc.property(fc.array(change, { maxLength: 60 }), fc.nat(9), (changes, expected) => {
       const [tree, prices] = [new PriceTree(expected), new Array<number>(41).fill(Infinity)];
       for (const { index, price, isLooked } of changes) {

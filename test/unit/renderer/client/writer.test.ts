@@ -1,7 +1,7 @@
 /** Formatting the author of a write. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { formatAuthor } from '../../../../main/base/formats/author.ts';
 import {
   writerOfMember,
@@ -65,7 +65,7 @@ test('the command line names writers as the window does', () => {
 });
 
 // @tier ci, portable
-test('two writers never get the same name', () => {
+test('two writers never get the same name', async () => {
   const name = fc.constantFrom('', 'Ada', 'Ada on Desk', 'Desk', 'Desk on Ada');
   const writers = fc.uniqueArray(
     fc.record({
@@ -75,7 +75,7 @@ test('two writers never get the same name', () => {
     }),
     { selector: ({ memberId }) => memberId, maxLength: 6 },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(writers, (all) => {
       for (const words of [writersShort, writersText]) {
         // If two writers had the same name, swapping them would not change the text.

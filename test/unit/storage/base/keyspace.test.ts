@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   marksKey,
   objectKey,
@@ -11,11 +11,11 @@ import {
 } from '../../../../storage/base/keyspace.ts';
 
 describe('keyspace', () => {
-  it('a prefix range holds exactly the keys with that prefix', () => {
+  it('a prefix range holds exactly the keys with that prefix', async () => {
     const bytes = fc
       .uint8Array({ maxLength: 4 })
       .map((tail) => Buffer.from([0x6d, ...tail.map((b) => (b % 3 ? b : 0xff))]));
-    fc.assert(
+    await fc.assert(
       fc.property(bytes, bytes, (prefix, key) => {
         const { gte, lt } = prefixRange(prefix);
         const inside = Buffer.compare(key, gte) >= 0 && Buffer.compare(key, lt) < 0;

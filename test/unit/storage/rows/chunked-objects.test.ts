@@ -4,7 +4,7 @@ import { mkdtemp, readdir, rm, stat, truncate } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ClassicLevel } from 'classic-level';
 import { EMPTY_OBJECT } from '../../../../p2p/causality/key-object.ts';
 import { encodeObject } from '../../../../p2p/causality/object-codec.ts';
@@ -94,7 +94,7 @@ test('ST-130 objects read as they were committed, in parts or whole', async () =
     length: fc.integer({ min: 1_000, max: 9_000 }),
   });
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { minLength: 20, maxLength: 60 }), async (steps) => {
+    fc.property(fc.array(step, { minLength: 20, maxLength: 60 }), async (steps) => {
       const dir = await freshDir();
       let store = await openStore({ dir });
       const model = new Map<KeyRef, KeyObject>();

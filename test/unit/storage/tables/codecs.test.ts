@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { crc32c, masked, unmasked, wrongBytes } from '../../../../storage/tables/crc32c.ts';
 import { snappyDecode } from '../../../../storage/tables/snappy.ts';
 import { readVarint, varint } from '../../../../storage/tables/varint.ts';
@@ -16,23 +16,25 @@ function plainCrc(bytes: Uint8Array): number {
 }
 
 describe('CRC-32C', () => {
-  it('has the values of RFC 3720 and of the definition', () => {
+  it('has the values of RFC 3720 and of the definition', async () => {
     assert.equal(crc32c(Buffer.from('123456789')), 0xe3069283);
     assert.equal(crc32c(Buffer.alloc(32)), 0x8a9136aa);
     assert.equal(crc32c(Buffer.alloc(32, 0xff)), 0x62a8ab43);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 70 }), fc.nat(9), (bytes, from) => {
         assert.equal(crc32c(bytes, Math.min(from, bytes.length)), plainCrc(bytes.subarray(from)));
       }),
     );
   });
 
-  it('is masked and unmasked', () => {
-    fc.assert(fc.property(fc.integer({ min: 0, max: 0xffffffff }), (crc) => assert.equal(unmasked(masked(crc)), crc)));
+  it('is masked and unmasked', async () => {
+    await fc.assert(
+      fc.property(fc.integer({ min: 0, max: 0xffffffff }), (crc) => assert.equal(unmasked(masked(crc)), crc)),
+    );
   });
 
-  it('locates a single wrong byte', () => {
-    fc.assert(
+  it('locates a single wrong byte', async () => {
+    await fc.assert(
       fc.property(
         fc.uint8Array({ minLength: 1, maxLength: 5000 }),
         fc.nat(),
@@ -82,8 +84,8 @@ const element = fc.oneof(
 );
 
 describe('Snappy', () => {
-  it('decodes literals and copies of every kind', () => {
-    fc.assert(
+  it('decodes literals and copies of every kind', async () => {
+    await fc.assert(
       fc.property(fc.array(element, { maxLength: 30 }), (elements) => {
         const { bytes, plain } = encode(elements);
         assert.deepEqual([...(snappyDecode(bytes, 1_000_000) ?? [])], plain);
@@ -92,8 +94,8 @@ describe('Snappy', () => {
     );
   });
 
-  it('accepts any input and never exceeds the size limit', () => {
-    fc.assert(
+  it('accepts any input and never exceeds the size limit', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
         assert.ok((snappyDecode(bytes, 5000)?.length ?? 0) <= 5000);
       }),
@@ -108,8 +110,8 @@ describe('Snappy', () => {
 });
 
 describe('varints', () => {
-  it('round-trip, and are not read past their end', () => {
-    fc.assert(
+  it('round-trip, and are not read past their end', async () => {
+    await fc.assert(
       fc.property(fc.maxSafeNat(), (value) =>
         assert.deepEqual(readVarint(varint(value), 0), { value, end: varint(value).length }),
       ),

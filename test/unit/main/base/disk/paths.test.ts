@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { isLitter } from '../../../../../main/shared/litter.ts';
 import { keyOfPath, pathOfKey, UniquePaths } from '../../../../../main/base/disk/paths.ts';
 
@@ -10,8 +10,8 @@ const PIECES = [
 ];
 const keys = fc.array(fc.constantFrom(...PIECES), { minLength: 1, maxLength: 8 }).map((pieces) => pieces.join(''));
 
-test('every key has a portable path that leads back to it', () => {
-  fc.assert(
+test('every key has a portable path that leads back to it', async () => {
+  await fc.assert(
     fc.property(keys, (key) => {
       const path = pathOfKey(key, 'text/plain');
       for (const name of path.split('/')) assert.doesNotMatch(name, /^$|[<>:"\\|?*]|[. ]$|^(?:con|nul) *(?:\.|$)/i);

@@ -1,7 +1,7 @@
 /** Parsing typed addresses, including malicious ones. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ApiError } from '../../../../../main/contract/api-error.ts';
 import { toDialAddress } from '../../../../../main/base/formats/dial-address.ts';
 import { parseAddress } from '../../../../../p2p/libp2p/dialling/addresses.ts';
@@ -69,7 +69,7 @@ test('an invalid address is refused before anything is dialled', () => {
     );
 });
 
-test('any input is either rejected or a valid multiaddr', () => {
+test('any input is either rejected or a valid multiaddr', async () => {
   const part = fc.constantFrom(
     '/',
     ':',
@@ -87,7 +87,7 @@ test('any input is either rejected or a valid multiaddr', () => {
     PEER,
     '.',
   );
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.oneof(
         fc.string(),

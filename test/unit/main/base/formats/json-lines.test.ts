@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { parseLine, splitLines } from '../../../../../main/base/formats/json-lines.ts';
 
 const STRUCTURE = { depthMax: 3, tokensMax: 8 };
@@ -24,7 +24,7 @@ async function linesOf(
 test('lines are complete and numbered regardless of chunk boundaries', async () => {
   const line = fc.string({ unit: 'grapheme' }).map((text) => text.replaceAll('\n', ' '));
   await fc.assert(
-    fc.asyncProperty(fc.array(line), fc.integer({ min: 1, max: 9 }), async (lines, size) => {
+    fc.property(fc.array(line), fc.integer({ min: 1, max: 9 }), async (lines, size) => {
       const expected = lines.flatMap((text, index) => (/^[ \t\r]*$/.test(text) ? [] : [[index + 1, text] as const]));
       assert.deepEqual(await linesOf(lines.join('\n'), size), expected);
       assert.deepEqual(await linesOf(`${lines.join('\n')}\n`, size), expected);
@@ -55,9 +55,9 @@ test('a line nested too deeply is refused before parsing', () => {
   });
 });
 
-test('other valid JSON of such a shape is accepted', () => {
+test('other valid JSON of such a shape is accepted', async () => {
   const json = fc.jsonValue({ maxDepth: 1 }).filter((value) => JSON.stringify(value).split(/[[{,]/).length <= 6);
-  fc.assert(
+  await fc.assert(
     fc.property(json, (value) => {
       const text = JSON.stringify(value);
       assert.deepEqual(

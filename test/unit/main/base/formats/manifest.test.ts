@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { cutInParts, EQUAL_CUT } from '../../../../../main/data/files/cut.ts';
 import {
   decodeManifest,
@@ -50,8 +50,8 @@ const manifest: fc.Arbitrary<Manifest> = fc
     );
   });
 
-test('a manifest round-trips, and its content type has the file’s type', () => {
-  fc.assert(
+test('a manifest round-trips, and its content type has the file’s type', async () => {
+  await fc.assert(
     fc.property(manifest, (one) => {
       const stored = storedTypeOf(one);
       assert.deepEqual(decodeManifest(encodeManifest(one), stored), one);
@@ -77,14 +77,14 @@ test('the largest file’s manifest fits in a value', () => {
   assert.throws(() => new TextDecoder('utf-8', { fatal: true }).decode(bytes));
 });
 
-test('an invalid manifest is an ordinary value', () => {
+test('an invalid manifest is an ordinary value', async () => {
   const sound = manifestFor([Buffer.alloc(6), Buffer.alloc(4)], 'a/b');
   const bytes = encodeManifest(sound);
   const type = storedTypeOf(sound);
   assert.equal(decodeManifest(bytes, 'application/octet-stream'), undefined);
   for (let length = 0; length < bytes.length; length += 1)
     assert.equal(decodeManifest(bytes.subarray(0, length), type), undefined);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 100 }), (noise) => {
       decodeManifest(Buffer.concat([bytes.subarray(0, 8), noise]), type);
       fileFactsOf(`${type.slice(0, 40)}${String.fromCharCode(...noise)}`);
@@ -97,7 +97,7 @@ test('an invalid manifest is an ordinary value', () => {
 
 test('a stream is cut into parts of one size', async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(fc.uint8Array({ maxLength: 30 })),
       fc.integer({ min: 1, max: 20 }),
       async (pieces, partBytes) => {

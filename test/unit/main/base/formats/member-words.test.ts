@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { test } from 'node:test';
 import { wordlist } from '@scure/bip39/wordlists/english.js';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { memberWords } from '../../../../../main/base/formats/member-words.ts';
 
 function slowly(member: string): readonly string[] {
@@ -14,7 +14,7 @@ function slowly(member: string): readonly string[] {
   );
 }
 
-test('a member has the same six words everywhere', () => {
+test('a member has the same six words everywhere', async () => {
   assert.deepEqual(
     memberWords('12D3KooWEZXjE41uU4EL2gpkAQeDXYok6wghN7wwNVPF5bwkaNfS'),
     'theme nice treat trouble paddle proud'.split(' '),
@@ -23,5 +23,5 @@ test('a member has the same six words everywhere', () => {
     memberWords('12D3KooWEZXjE41uU4EL2gpkAQeDXYok6wghN7wwNVPF5bwkaNfT'),
     'truth knife admit address anchor lesson'.split(' '),
   );
-  fc.assert(fc.property(fc.string(), (member) => assert.deepEqual(memberWords(member), slowly(member))));
+  await fc.assert(fc.property(fc.string(), (member) => assert.deepEqual(memberWords(member), slowly(member))));
 });

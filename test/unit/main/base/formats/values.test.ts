@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { VALUE_BYTES_MAX } from '../../../../../p2p/bounds.ts';
 import { decodeValue, encodeValue, toContentType } from '../../../../../main/base/formats/values.ts';
 
-test('any bytes survive JSON', () => {
-  fc.assert(
+test('any bytes survive JSON', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => {
       const { value, encoding } = encodeValue(bytes);
       assert.deepEqual([...decodeValue(value, encoding)], [...bytes]);

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type Alias, joinAliases } from '../../../../../main/data/people/aliases.ts';
 import { groupPeople } from '../../../../../main/data/people/grouping.ts';
 import { readerAliases } from '../../../../../main/data/people/reader-aliases.ts';
@@ -28,10 +28,10 @@ test('a name that readers report for different people belongs to neither', () =>
   assert.deepEqual(readerAliases(['B', 'C', 'B'].map(reader), new Map()), []);
 });
 
-test('each name has one person in any order, and current names win', () => {
+test('each name has one person in any order, and current names win', async () => {
   const name = fc.constantFrom('A', 'a', 'B', 'b', 'C', 'D', 'É', 'e\u0301');
   const alias = fc.record({ name, to: name, stamp: fc.nat(3) });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(name, { maxLength: 3 }), fc.array(alias), (users, aliases) => {
       const people = group(users, aliases);
       assert.deepEqual(group(users.toReversed(), aliases.toReversed()), people);

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { localDay } from '../../../../../main/base/formats/timestamp.ts';
 import { isDay, type Repeat } from '../../../../../main/data/reminders/days.ts';
 import { addDays } from '../../../../../main/shared/days.ts';
@@ -40,12 +40,12 @@ test('a date that somebody entered replaces the remembered day', () => {
   assert.deepEqual(advance(entered, { every: 1, unit: 'month' }), { date: '2027-05-30', state: undefined });
 });
 
-test('undo reverts any number of advances', () => {
+test('undo reverts any number of advances', async () => {
   const repeats = fc.record({
     every: fc.integer({ min: 1, max: 30 }),
     unit: fc.constantFrom('day', 'week', 'month', 'year'),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ min: 0, max: 1_500 }), repeats, (offset, repeat) => {
       let now: Dated = { date: addDays('2027-01-01', offset), state: undefined };
       for (let turn = 0; turn < 12; turn += 1) {

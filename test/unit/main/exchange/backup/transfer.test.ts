@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { importCommand, keyLine, settingsLine } from '../../../../../main/exchange/backup/backup-line.ts';
 import { exportLines } from '../../../../../main/exchange/backup/transfer-export.ts';
 import { importLines } from '../../../../../main/exchange/backup/transfer-import.ts';
@@ -204,7 +204,7 @@ test('an export fails if devices go offline after it started', async () => {
   assert.deepEqual(told, [{ away: ['m2', 'm3'] }, 'a']);
 });
 
-test('a line keeps bytes, types, times and ids', () => {
+test('a line keeps bytes, types, times and ids', async () => {
   const one = fc.record<BackupSibling>(
     {
       dot: fc.integer({ min: 1 }).map((count) => `a:${count}`),
@@ -224,7 +224,7 @@ test('a line keeps bytes, types, times and ids', () => {
     },
     { requiredKeys: ['dot', 'value', 'contentType', 'writtenBy', 'writtenAt', 'writeId', 'seen'] },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(one, { minLength: 1 }), (siblings) => {
       const line = keyLine('b', 'k', { kind: 'exported', context: 'ctx', siblings });
       const command = importCommand({ number: 1, bytes: Buffer.from(line) }, true);

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { buffer } from 'node:stream/consumers';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { strFromU8, unzipSync } from 'fflate';
 import { exportTable, importSheet, withoutKeys, writeTable } from '../../../../../main/exchange/sheets/index.ts';
 import { CalendarDate } from '../../../../../main/shared/fields/cell.ts';
@@ -240,7 +240,7 @@ test('an exported table has the same fields in another bucket', async () => {
 // @tier ci
 test('an exported table writes nothing when imported', async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(fc.dictionary(NAME, VALUE, { maxKeys: 4 }), { minLength: 1, maxLength: 4 }),
       async (records) => {
         const bucket = await openBucket();

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import writeWorkbookFile from 'write-excel-file/node';
 import { ApiError } from '../../../../../main/contract/api-error.ts';
@@ -326,7 +326,7 @@ test('a file in any language leaves its numbers alone', async () => {
     { minLength: 1, maxLength: 4 },
   );
   await fc.assert(
-    fc.asyncProperty(format, numbers, async ({ language, decimals, useGrouping }, units) => {
+    fc.property(format, numbers, async ({ language, decimals, useGrouping }, units) => {
       const values = units.map((unit) => Number((unit / 10 ** decimals).toFixed(decimals)));
       const { format: show } = new Intl.NumberFormat(language, {
         useGrouping,

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { ColumnSpec } from '../../../../../main/contract/index.ts';
 import { autoMerge } from '../../../../../main/shared/merge/auto-merge.ts';
 import { BODY_FIELD, bodyFieldOf } from '../../../../../main/shared/merge/body-field.ts';
@@ -27,8 +27,8 @@ const lines = fc
   .map((some) => some.join('\n'));
 
 // @tier ci, portable
-test('a body merges exactly as a note does', () => {
-  fc.assert(
+test('a body merges exactly as a note does', async () => {
+  await fc.assert(
     fc.property(fc.uniqueArray(lines, { minLength: 3, maxLength: 4 }), (texts) => {
       const note = merge(texts, 'text/markdown');
       assert.equal(
@@ -40,9 +40,9 @@ test('a body merges exactly as a note does', () => {
   );
 });
 
-test('a member without bodies merges alike, or leaves a conflict', () => {
+test('a member without bodies merges alike, or leaves a conflict', async () => {
   const value = fc.constantFrom(undefined, null, '', 7, 'a\nb\n', 'a\r\nb\r\n', 'a\nb\nc\n', 'z\na\nb\n');
-  fc.assert(
+  await fc.assert(
     fc.property(value, value, value, (base, one, two) => {
       const records = [{ text: base }, { text: one, a: true }, { text: two, b: true }];
       const older = mergeRecords(records, 'unused');

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { syntaxTree } from '@codemirror/language';
 import { Text, type ChangeSpec, type EditorState } from '@codemirror/state';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { QUOTE_CHARS_MAX } from '../../../../../main/shared/comment-limits.ts';
 import { ReadableText } from '../../../../../main/shared/quotes/passages.ts';
 import {
@@ -138,7 +138,7 @@ test('a quote with its context marks its own passage or none', () => {
     assert.equal(markedIn(selected, expected.replaceAll('|', '')), expected);
 });
 
-test('lines that are deleted, added and moved never give a comment another passage', () => {
+test('lines that are deleted, added and moved never give a comment another passage', async () => {
   const heads = ['', 'Pay on ', 'Deliver on ', 'Order oak boards by ', 'Order pine boards by '];
   const tails = ['', '.', ': call Ben', ' at ten, please unlock the gate'];
   const fridays = heads.flatMap((head) => tails.map((tail) => `${head}Friday${tail}`));
@@ -150,7 +150,7 @@ test('lines that are deleted, added and moved never give a comment another passa
     .chain(([lines, more]) =>
       fc.tuple(fc.constant(lines), fc.shuffledSubarray([...lines, ...more]), fc.nat(lines.length - 1)),
     );
-  fc.assert(
+  await fc.assert(
     fc.property(edits, ([lines, later, at]) => {
       fc.pre(lines[at]?.includes('Friday') === true);
       const withBars = (all: readonly string[]): string =>

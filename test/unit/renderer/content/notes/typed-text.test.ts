@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { EditorState } from '@codemirror/state';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { toggleSpan } from '../../../../../renderer/content/notes/commands.ts';
 import { typedRule } from '../../../../../renderer/content/notes/page-keys.ts';
 import { copiedText, typedText } from '../../../../../renderer/content/notes/typed-text.ts';
@@ -66,9 +66,9 @@ test('operators, backslashes and a lone dash are shown as typed', () => {
   assert.equal(plain(typed('- a⌫', 'Present\n|')), 'Present\n- ');
 });
 
-test('any path is shown as typed', () => {
+test('any path is shown as typed', async () => {
   const path = fc.array(fc.constantFrom('\\', '\\', 'a', '1', '.', '$', '(', ' b'), { maxLength: 10 });
-  fc.assert(
+  await fc.assert(
     fc.property(path, (parts) => {
       const text = `x${parts.join('')}`;
       assert.equal(plain(typed(text)), text);
@@ -163,12 +163,12 @@ test('pasted text is shown as typed text is', () => {
   assert.equal(plain(pasted('_raw', 'C:\\|')), 'C:\\_raw');
 });
 
-test('any pasted text reads as typed', () => {
+test('any pasted text reads as typed', async () => {
   const words = textOf('2*4', 'x**2', 'a==b', '(1)*3', '\\', '\\\\', '\\_', '\\* ', '.', ' ', 'µl', '\n', '\n\n');
   const markdown = fc.constantFrom(' *a* ', ' **b** ', ' ==c== ', ' `2*4*8 \\_` ', '\n\n# ', '\n\n- ', '\n\n> ', '');
-  fc.assert(
-    fc.property(words, markdown, words, (...parts) => {
-      const text = parts.join('');
+  await fc.assert(
+    fc.property(words, markdown, words, (before, markup, after) => {
+      const text = before + markup + after;
       assert.deepEqual(glyphsOf(pasted(text)), glyphsOf(typed(text)));
     }),
     { ...SEEDED, numRuns: 100 },
@@ -195,9 +195,9 @@ const squeezed = (text: string): string =>
     .replaceAll(/ ?\n ?/g, '\n')
     .trim();
 
-test('a literal paste keeps every sign', () => {
+test('a literal paste keeps every sign', async () => {
   for (const text of [MIX, PATH, '# a\n- b\n\n    *c*']) assert.equal(plain(literal(text)), text);
-  fc.assert(
+  await fc.assert(
     fc.property(ANY_SIGNS, fc.constantFrom('|', 'a|b', 'Above\n|\nbelow', 'C:\\|', '*2 |'), (text, marked) => {
       const expected = marked.replace('|', () => text);
       assert.equal(squeezed(plain(literal(text, marked))), squeezed(expected));
@@ -212,7 +212,7 @@ test('a literal paste escapes nothing in ordinary text and addresses', () => {
   assert.equal(literal('a*b*c 2*4', 'https://a.org/|'), 'https://a.org/a*b*c 2\\*4');
 });
 
-test('a pasted cell keeps its signs', () => {
+test('a pasted cell keeps its signs', async () => {
   const shown = (text: string, isLiteral: boolean): string => {
     const table = parseMarkdownTable(newTable([['A'], [cellText(text, isLiteral)]])) ?? assert.fail(text);
     const words = (part: ReturnType<typeof inlinePiecesOf>[number]): string =>
@@ -222,7 +222,7 @@ test('a pasted cell keeps its signs', () => {
       .join('');
   };
   assert.equal(shown(`${MIX} | ${PATH} *a*`, false), `${MIX} | ${PATH} <em>`);
-  fc.assert(
+  await fc.assert(
     fc.property(ANY_SIGNS, (text) => {
       assert.equal(shown(text, true).replaceAll(/\s/g, ''), text.replaceAll(/\s/g, ''));
     }),

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { findPattern } from '../../../../../renderer/content/text/find-pattern.ts';
 
 function found(words: string, text: string, isExact = false): string | undefined {
@@ -35,8 +35,8 @@ test('an exact search keeps case, accents and signs', () => {
   assert.equal(found('mull', 'Müll', true), undefined);
 });
 
-test('regular expression characters are matched literally', () => {
-  fc.assert(
+test('regular expression characters are matched literally', async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: 'grapheme-ascii', minLength: 1 }), fc.boolean(), (words, isExact) => {
       assert.equal(found(words, `<${words}>`, isExact)?.length, words.length);
     }),

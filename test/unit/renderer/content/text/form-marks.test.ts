@@ -1,7 +1,7 @@
 /** Two people's unsaved edits of a form are shown to both as their merged saves will be. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { ChecklistItem } from '../../../../../renderer/content/forms/checklist.ts';
 import {
   appendItems,
@@ -96,9 +96,9 @@ const recordEdit = (added: string): fc.Arbitrary<(text: string) => string> =>
 const all = (edits: readonly ((text: string) => string)[], text: string): string =>
   edits.reduce((now, edit) => edit(now), text);
 
-test('both see a checklist as their merged saves will make it', () => {
+test('both see a checklist as their merged saves will make it', async () => {
   let compared = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(listEdit('x'), { maxLength: 4 }),
       fc.array(listEdit('y'), { maxLength: 4 }),
@@ -120,9 +120,9 @@ test('both see a checklist as their merged saves will make it', () => {
   assert.ok(compared > 100, `only ${compared} pairs were checked`);
 });
 
-test('both see a record as their merged saves will make it', () => {
+test('both see a record as their merged saves will make it', async () => {
   let compared = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(recordEdit('x'), { maxLength: 3 }),
       fc.array(recordEdit('y'), { maxLength: 3 }),
@@ -210,7 +210,7 @@ test('two edits of one short value are a conflict', () => {
 });
 
 // @tier ci, portable
-test('an interleaved field contains no invented word', () => {
+test('an interleaved field contains no invented word', async () => {
   const word = fc.constantFrom('Ann', 'five', '5', '55', 'kg', 'for', 'Monday', 'KD-5');
   const edit = fc.record({ at: fc.nat(60), cut: fc.nat(4), insert: fc.constantFrom('1', 'a', ' two', ' ', '') });
   const edited = (
@@ -219,7 +219,7 @@ test('an interleaved field contains no invented word', () => {
   ): string => text.slice(0, at) + insert + text.slice(at + cut);
   const wordsIn = (text: string): readonly string[] => text.split(/\s+/);
   let joined = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(word, { minLength: 1, maxLength: 12 }), edit, edit, (words, one, two) => {
       const before = words.join(' ');
       const [mine, theirs] = [edited(before, one), edited(before, two)];

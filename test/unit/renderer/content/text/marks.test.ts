@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { isDeepStrictEqual } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { TypedSplice, TypingWindow } from '../../../../../main/contract/index.ts';
 import { previewTable } from '../../../../../renderer/content/notes/table-preview.ts';
 import { parseMarkdownTable } from '../../../../../renderer/content/text/table-text.ts';
@@ -77,8 +77,8 @@ const edit = fc.record({
 const edited = (text: string, edits: readonly { at: number; length: number; insert: string }[]): string =>
   edits.reduce((now, { at, length, insert }) => now.slice(0, at) + insert + now.slice(at + length), text);
 
-test('all windows see the same text, whatever each has typed', () => {
-  fc.assert(
+test('all windows see the same text, whatever each has typed', async () => {
+  await fc.assert(
     fc.property(neutral, fc.array(fc.array(edit, { maxLength: 3 }), { minLength: 2, maxLength: 4 }), (text, all) => {
       const saved = savedAs(text);
       const texts = all.map((edits) => edited(text, edits));
@@ -122,10 +122,10 @@ test('a rival’s sign is not drawn beside the own', () => {
       assert.equal(seen(mine, marksIn(mine, known, [window('ben', theirs, savedAs(text))], typist('anna'))), mine);
 });
 
-test('edits of different words are all drawn', () => {
+test('edits of different words are all drawn', async () => {
   const word = fc.string({ unit: fc.constantFrom('a', 'b', '5', '.', '€'), minLength: 1, maxLength: 3 });
   const words = fc.array(fc.record({ was: word, now: word, by: fc.nat(3) }), { maxLength: 6 });
-  fc.assert(
+  await fc.assert(
     fc.property(words, (all) => {
       const textOf = (...people: number[]): string =>
         all.map(({ was, now, by }, at) => `Item${'XYZUVW'.charAt(at)} ${people.includes(by) ? now : was}`).join(' ');
@@ -137,11 +137,11 @@ test('edits of different words are all drawn', () => {
   );
 });
 
-test('every word and number on a screen was written by somebody', () => {
+test('every word and number on a screen was written by somebody', async () => {
   const unit = fc.constantFrom('5', '8', '2', '000', 'a', 'b', '.', '-', ' ', ' ', '\n');
   const retyping = fc.record({ at: fc.nat(10), length: fc.nat(2), insert: fc.string({ unit, maxLength: 2 }) });
   const people = fc.array(fc.array(retyping, { maxLength: 2 }), { minLength: 2, maxLength: 4 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit, maxLength: 10 }), people, fc.boolean(), (text, all, hasSaved) => {
       const texts = all.map((edits) => edited(text, edits));
       const [mine = '', ...others] = texts;

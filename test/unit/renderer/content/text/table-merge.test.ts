@@ -1,7 +1,7 @@
 /** Edits of one table in a note by two people. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { apply, changesFromSplices, type Splice } from '../../../../../main/shared/merge/changes.ts';
 import { interleave } from '../../../../../renderer/content/text/interleave.ts';
 import { mergeEditorText } from '../../../../../renderer/content/text/merge-text.ts';
@@ -105,7 +105,7 @@ test('a row or column that is removed while somebody types in it stays', () => {
 });
 
 // @tier ci, portable
-test('after any two edits the table is whole, and typed text is there once, in its row and column', () => {
+test('after any two edits the table is whole, and typed text is there once, in its row and column', async () => {
   const index = fc.nat(2);
   const edit = fc.oneof(
     index.map(
@@ -129,7 +129,7 @@ test('after any two edits the table is whole, and typed text is there once, in i
           removeColumn(table, at),
     ),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(1, 2), index, edit, fc.boolean(), (row, column, theirs, isSwapped) => {
       const typed = `${cellAt(tableOf(STOCK), row, column)}XY`;
       const [one, two] = [[set(row, column, typed)], [theirs]];

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { newTable } from '../../../../../main/shared/markdown-table.ts';
 import { cellAt, parseMarkdownTable, type Table } from '../../../../../renderer/content/text/table-text.ts';
 import {
@@ -93,10 +93,10 @@ test('text that a table cannot show is not parsed as a table', () => {
     assert.equal(parseMarkdownTable(text), null, text);
 });
 
-test('typed text in a cell is read back', () => {
+test('typed text in a cell is read back', async () => {
   const typed = fc.string({ unit: fc.constantFrom('a', '|', '\\', ' ', '`', '-', ':', 'ü'), maxLength: 8 });
   const text = fc.constantFrom(PLAIN, EVEN, 'a|b\n-|-\nc|d\ne');
-  fc.assert(
+  await fc.assert(
     fc.property(text, fc.nat(2), fc.nat(1), typed, (before, row, column, words) => {
       const at = row % tableOf(before).rows.length;
       const expected = cells(before).map((line, y) =>

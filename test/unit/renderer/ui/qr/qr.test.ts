@@ -1,7 +1,7 @@
 /** Drawing and decoding QR codes, and the limits on untrusted images. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { decodeQR } from 'qr/decode.js';
 import { QR_PICTURE_BYTES_MAX, pictureProblem, pictureSize } from '../../../../../renderer/ui/qr/picture-limits.ts';
 import { qrPath, type QrPath } from '../../../../../renderer/ui/qr/qr-path.ts';
@@ -22,12 +22,12 @@ function paint({ size, d }: QrPath): { data: Uint8ClampedArray; width: number; h
   return { data, width: side, height: side };
 }
 
-test("a link's QR code decodes to the link", () => {
+test("a link's QR code decodes to the link", async () => {
   const letter = fc.constantFrom(...'ABCXYZabcxyz0189-_');
   const link = fc
     .string({ unit: letter, minLength: 1, maxLength: 1_600, size: 'max' })
     .map((code) => `ringleaf://join/${code}`);
-  fc.assert(
+  await fc.assert(
     fc.property(link, (text) => assert.equal(decodeQR(paint(qrPath(text)), { timeLimit: 2_000 }), text)),
     { numRuns: 40 },
   );
@@ -77,9 +77,9 @@ test('an image is measured and rejected from its header', () => {
     assert.match(pictureProblem(10, Buffer.from(text)) ?? '', /Choose a PNG or JPEG/);
 });
 
-test('arbitrary bytes never make the header parser throw or hang', () => {
+test('arbitrary bytes never make the header parser throw or hang', async () => {
   const starts = fc.constantFrom([], [0xff, 0xd8], [0xff, 0xd8, 0xff, 0xe1, 0, 0], [...png(1, 1)].slice(0, 16));
-  fc.assert(
+  await fc.assert(
     fc.property(starts, fc.uint8Array({ maxLength: 400 }), (start, rest) => {
       const size = pictureSize(new Uint8Array([...start, ...rest]));
       assert.ok(size === undefined || (size.width >= 0 && size.height >= 0));

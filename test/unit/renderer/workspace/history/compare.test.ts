@@ -1,7 +1,7 @@
 /** Tests the comparison of an earlier version with the current one. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { formatChangedValue } from '../../../../../renderer/workspace/history/describe-change.ts';
 import { compareWithCurrent } from '../../../../../renderer/workspace/history/compare.ts';
 import { fieldDiff, FIELDS_MAX } from '../../../../../renderer/workspace/history/field-diff.ts';
@@ -46,11 +46,11 @@ test('a line diff groups changes and folds long equal runs', () => {
   assert.deepEqual(rowsOf('same', 'same'), []);
 });
 
-test('the rows of a line diff add up to both texts', () => {
+test('the rows of a line diff add up to both texts', async () => {
   const text = fc
     .array(fc.constantFrom('a', 'b', 'c', 'dd dd', ''), { maxLength: 40 })
     .map((lines) => lines.join('\n'));
-  fc.assert(
+  await fc.assert(
     fc.property(text, text, (before, after) => {
       const { rows, removed, added, cut } = lineDiff(before, after);
       if (before === after) return assert.deepEqual([rows, removed, added], [[], 0, 0]);

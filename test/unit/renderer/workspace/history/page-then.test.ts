@@ -1,7 +1,7 @@
 /** Tests the page view of an earlier version and its change marks. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Sibling } from '../../../../../main/contract/index.ts';
 import { pageDiff } from '../../../../../renderer/content/notes/page-diff.ts';
 import { pageThen } from '../../../../../renderer/workspace/history/page-then.ts';
@@ -81,7 +81,7 @@ test('deletions, records and other texts have no marks', () => {
 });
 
 // @tier ci, portable
-test('dropping either kind of mark yields the other version', () => {
+test('dropping either kind of mark yields the other version', async () => {
   const line = fc.constantFrom(
     '',
     '# Plan',
@@ -105,7 +105,7 @@ test('dropping either kind of mark yields the other version', () => {
             : textOf(part.in, without),
       )
       .join('');
-  fc.assert(
+  await fc.assert(
     fc.property(text, text, (then, now) => {
       const diff = pageDiff(piecesOf(then), piecesOf(now));
       assert.equal(textOf(diff, 'new'), textOf(piecesOf(then), undefined));

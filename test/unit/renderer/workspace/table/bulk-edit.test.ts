@@ -1,21 +1,21 @@
 /** Planning, running and undoing bulk edits. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { readBlock } from '../../../../../renderer/ui/platform/clipboard-cells.ts';
 import { writeBlock } from '../../../../../renderer/ui/platform/clipboard-blocks.ts';
 import { planChanges, planTyped, sharedValue } from '../../../../../renderer/workspace/table/bulk-edit.ts';
 import { toTableRow, type TableRow } from '../../../../../main/shared/table/rows.ts';
 import { openTable } from './saving/open-table.ts';
 
-test('a block is read and written like spreadsheets', () => {
+test('a block is read and written like spreadsheets', async () => {
   assert.deepEqual(readBlock('a\tb\r\n"two\nlines"\t"say ""hi"""\r\n'), [
     ['a', 'b'],
     ['two\nlines', 'say "hi"'],
   ]);
   assert.deepEqual(readBlock('5" pipe\t'), [['5" pipe', '']]);
   const cells = fc.array(fc.array(fc.string(), { minLength: 2, maxLength: 4 }), { minLength: 1, maxLength: 4 });
-  fc.assert(
+  await fc.assert(
     fc.property(cells, (rows) => assert.deepEqual(readBlock(writeBlock(rows)), rows)),
     { seed: 7, numRuns: 200 },
   );

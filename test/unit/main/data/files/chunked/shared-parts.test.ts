@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { createCipheriv } from 'node:crypto';
 import { Readable } from 'node:stream';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { ApiError } from '../../../../../../main/contract/api-error.ts';
 import type { KeyName, WriteResult } from '../../../../../../main/contract/index.ts';
 import { expect, toWriteResult } from '../../../../../../main/base/engine/outcomes.ts';
@@ -133,7 +133,7 @@ const keysOf = (...manifests: readonly Manifest[]): readonly string[] =>
 
 test('a small edit anywhere stores at most three parts', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.nat(FILM.length), fc.nat(1024), fc.nat(1024), async (at, removed, added) => {
+    fc.property(fc.nat(FILM.length), fc.nat(1024), fc.nat(1024), async (at, removed, added) => {
       const office = await new Office().start('a');
       const first = await office.save(FILM);
       const edited = spliced(FILM, at, removed, noise(3, added));

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { ColumnSpec } from '../../../../../../main/contract/index.ts';
 import { FormulaError } from '../../../../../../main/shared/formula/formula-error.ts';
 import german from '../../../../../../main/shared/formula/messages.de.ts';
@@ -36,10 +36,10 @@ test('the editor shows labels and stores fields', () => {
   );
 });
 
-test('showing and storing a formula keeps its columns, whatever their labels', () => {
+test('showing and storing a formula keeps its columns, whatever their labels', async () => {
   const name = fc.constantFrom('a', 'A', 'b', 'TRUE', 'SUM', 'a b', 'a]', '"', '1', 'a.b');
   const column = fc.record({ field: name, label: name, kind: fc.constant('text' as const), deleted: fc.boolean() });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uniqueArray(column, { selector: ({ field }) => field, minLength: 1 }), (columns) => {
       const formula = columns.map(({ field }) => `[${field.replaceAll(']', ']]')}]`).join(' & ');
       const scope = { ...SCOPE, columns };
@@ -101,14 +101,14 @@ test('the preview suggests what was meant, with labels and in the window’s lan
 });
 
 // @tier ci, portable
-test('any text can be previewed, and a suggestion needs no further one', () => {
+test('any text can be previewed, and a suggestion needs no further one', async () => {
   const piece = fc.constantFrom(
     ...'( ) , ; < = == ! & - " “ ” [ . 1 and not AND( Cost Total 2027-03-04'.split(' '),
     ' ',
   );
   const suggested = (text: string) =>
     computeFormulaPreview(text, 'total', SCOPE).hints.at(-1)?.split('Suggested formula: ')[1];
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(piece), (pieces) => suggested(suggested(pieces.join('')) ?? '1') === undefined),
     { numRuns: 1_000 },
   );

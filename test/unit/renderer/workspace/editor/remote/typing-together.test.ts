@@ -1,7 +1,7 @@
 /** People who are online and type at one place of a note. */
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { sharedNote, type TestWindow } from '../shared-note.ts';
 
 const NOTE = '# Rounds\n\nMon: boiler\n\nTue: shutters\n';
@@ -94,7 +94,7 @@ test('each text stays whole, at any pace and delay', async (context) => {
     steps: fc.array(step, { minLength: 4, maxLength: 30, size: 'max' }),
   });
   await fc.assert(
-    fc.asyncProperty(run, async ({ text, delayMs, steps }) => {
+    fc.property(run, async ({ text, delayMs, steps }) => {
       const at = text.indexOf('boiler') + 'boiler'.length;
       const { note, anna, ben } = await openBoth(context, text, at, delayMs);
       // The first letters differ, because the same edit by both is applied once.
@@ -135,7 +135,7 @@ test('three people who type lines at one place lose and repeat nothing', async (
     pauseMs: fc.constantFrom(50, 100, 200, 400, 1_100),
   });
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { minLength: 6, maxLength: 26, size: 'max' }), async (steps) => {
+    fc.property(fc.array(step, { minLength: 6, maxLength: 26, size: 'max' }), async (steps) => {
       const { note, anna, ben } = await openBoth(context, '1 \n\n2\n', 2);
       const cleo = await note.open('cleo');
       cleo.moveTo(2);

@@ -1,7 +1,7 @@
 /** The spans, overlaps and positions of a calendar's bookings. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { columnTypeOf } from '../../../../../../main/shared/fields/column-types.ts';
 import { undeclaredColumn } from '../../../../../../main/shared/table/columns.ts';
 import { toTableRow } from '../../../../../../main/shared/table/rows.ts';
@@ -61,8 +61,8 @@ test('a row whose end is missing or too early stays on its first day', () => {
   );
 });
 
-test('exactly the bookings that share time and resource overlap', () => {
-  fc.assert(
+test('exactly the bookings that share time and resource overlap', async () => {
+  await fc.assert(
     fc.property(anyBookings, (all) => {
       const overlaps = overlapsOf(all, column('what'));
       for (const a of all) {
@@ -84,9 +84,9 @@ test('a renamed choice is the same resource, and an empty cell is none', () => {
   ]);
 });
 
-test('a moved booking keeps its length and its spelling', () => {
+test('a moved booking keeps its length and its spelling', async () => {
   assert.equal(shiftDateTime(`${DAY} 23:45:07.5`, SLOT_MS), '2027-03-29 00:15:07.5');
-  fc.assert(
+  await fc.assert(
     fc.property(anyDate, anyDate, fc.integer({ min: -20, max: 20 }), (start, end, steps) => {
       fc.pre(start < end);
       const byMs = steps * 8 * SLOT_MS;
@@ -97,8 +97,8 @@ test('a moved booking keeps its length and its spelling', () => {
   );
 });
 
-test('each booking is drawn or counted on each of its days, and no card covers another', () => {
-  fc.assert(
+test('each booking is drawn or counted on each of its days, and no card covers another', async () => {
+  await fc.assert(
     fc.property(anyBookings, (all) => {
       const days = barsOf(all, WEEK, 3, '0');
       const bars = days.flatMap(({ boxes }, left) => boxes.map((box) => ({ ...box, left })));

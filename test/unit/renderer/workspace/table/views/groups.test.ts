@@ -1,7 +1,7 @@
 /** The lines of a grouped grid, and the sums in their headings. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { columnTypeOf } from '../../../../../../main/shared/fields/column-types.ts';
 import { FormulaError } from '../../../../../../main/shared/formula/formula-error.ts';
 import { sumNumericCells, undeclaredColumn } from '../../../../../../main/shared/table/columns.ts';
@@ -17,8 +17,8 @@ import { exactSum, printedSummaryText } from '../../../../../../renderer/workspa
 const rowsOf = (values: readonly unknown[]): readonly TableRow[] =>
   values.flatMap((n, at) => toTableRow({ key: `r${at}`, text: JSON.stringify({ n }), context: '', siblings: 1 }) ?? []);
 
-test('each row has one line, below the heading of its group', () => {
-  fc.assert(
+test('each row has one line, below the heading of its group', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.integer({ min: 1, max: 4 })), (counts) => {
       let end = 0;
       const groups = counts.map((count) => ({ label: '', from: (end += count) - count, count }));
@@ -33,10 +33,10 @@ test('each row has one line, below the heading of its group', () => {
   );
 });
 
-test('sums are exact in decimals', () => {
+test('sums are exact in decimals', async () => {
   assert.equal(exactSum([0.1, 0.2]), 0.3);
   assert.equal(exactSum([1e21, 0.000_000_1, -1e21, 0.1]), 0.100_000_1);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.integer()), fc.integer({ min: 0, max: 9 }), (units, decimals) => {
       const scaled = (whole: number): number => Number(`${whole}e-${decimals}`);
       assert.equal(exactSum(units.map(scaled)), scaled(units.reduce((sum, one) => sum + one, 0)));
