@@ -43,6 +43,14 @@ const SNIPPET_CHARS = 160;
 /** Characters of context before the match. */
 const SNIPPET_LEAD = 40;
 
+/** A shorter note is parsed within a millisecond. */
+const LONG_NOTE_CHARS = 4_096;
+const CACHED_CHARS_MAX = 4 * 1024 * 1024;
+
+/** The shown texts of long notes, least recently used first. Each keystroke of a query quotes the same hits. */
+const shownNotes = new Map<string, string>();
+let cachedChars = 0;
+
 export function decodeValueText({ bytes, contentType, text, isBinary = false }: Value): Decoded {
   return { text: isBinary ? undefined : (text ?? readText(bytes, contentType)?.value), contentType };
 }
@@ -50,8 +58,21 @@ export function decodeValueText({ bytes, contentType, text, isBinary = false }: 
 /** Returns nothing for binary values. */
 function passagesOf({ text, contentType }: Decoded): readonly Passage[] {
   if (text === undefined) return [];
-  if (languageOf(contentType) === 'markdown') return [{ text: shownTextOf(text) }];
+  if (languageOf(contentType) === 'markdown') return [{ text: shownNote(text) }];
   return (isJsonType(contentType) ? fieldsOf(text) : undefined) ?? [{ text }];
+}
+
+function shownNote(note: string): string {
+  if (note.length < LONG_NOTE_CHARS) return shownTextOf(note);
+  const shown = shownNotes.get(note) ?? shownTextOf(note);
+  if (!shownNotes.delete(note)) cachedChars += note.length;
+  shownNotes.set(note, shown);
+  for (const oldest of shownNotes.keys()) {
+    if (cachedChars <= CACHED_CHARS_MAX) break;
+    shownNotes.delete(oldest);
+    cachedChars -= oldest.length;
+  }
+  return shown;
 }
 
 /** Keeps numbers as written. `JSON.parse` would turn 12.50 into 12.5 and round long numbers. */
@@ -61,7 +82,7 @@ function fieldsOf(text: string): readonly Passage[] | undefined {
   const found: Passage[] = [];
   const collect = (node: SourceNode, field: string | undefined, depth: number): void => {
     if (node.kind === 'string')
-      found.push({ text: field?.startsWith(BODY_FIELD) ? shownTextOf(node.text) : node.text, field });
+      found.push({ text: field?.startsWith(BODY_FIELD) ? shownNote(node.text) : node.text, field });
     else if (node.kind === 'number') found.push({ text: text.slice(node.from, node.to), field });
     else if (node.kind === 'array' && depth < DEPTH_MAX) for (const part of node.parts) collect(part, field, depth + 1);
     else if (node.kind === 'object' && depth < DEPTH_MAX)

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { Parser } from '@lezer/common';
 import { findIn } from '../../../../../main/data/search/texts.ts';
 import { begunWords, termsOf, splitQueryWords, type QueryWord } from '../../../../../main/shared/search/words.ts';
 
@@ -148,4 +149,15 @@ test('a note and a body are searched and quoted as they are shown', () => {
     assert.equal(snippetOf('unbelievable'), '8*2.5 unbelievable, see the plan and Glue');
     assert.equal(snippetOf('secret'), undefined);
   }
+});
+
+test('the keystrokes of a query parse each long hit once', (t) => {
+  const notes = ['drill', 'lathe'].map((tool) => text(`- **${tool}** fjord\n`.repeat(500), 'text/markdown'));
+  const { mock } = t.mock.method(Parser.prototype, 'parse');
+  for (const query of ['fj', 'fjo', 'fjord'])
+    assert.deepEqual(
+      notes.map((note) => findIn('Tools.md', [note], splitQueryWords(query))?.snippet),
+      ['drill fjord', 'lathe fjord'],
+    );
+  assert.equal(mock.callCount(), 2);
 });
