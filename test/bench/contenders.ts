@@ -87,8 +87,8 @@ export async function withContenders<T>(
       const system = track(await entry.start(dir));
       return { name, system, client: system.client };
     }
-    const { size, checkout } = entry;
-    const id = `${size} ${checkout}`;
+    const { size, checkout, isSearched } = entry;
+    const id = `${size} ${checkout} ${isSearched}`;
     const team =
       teams.get(id) ?? startRingleaf(join(dir, `team${teams.size}`), checkout, contentType, size).then(track);
     teams.set(id, team);

@@ -72,6 +72,7 @@ async function compareRequests(dir: string): Promise<void> {
         if (side === 'encrypted') await setEncryption(member, true);
         await allSeeAll(team.members);
       }
+      await team.useIndexes();
     }
     const contenders = [...teams].map(([name, system]) => ({ name, system, client: system.client }));
     await runPreload(contenders, preloadOf(preload, selected));

@@ -8,7 +8,7 @@ export interface PeerSystem {
   readonly client: PeerClient;
   /** How long a kind of request must run until the members' code is optimized. */
   readonly warmUpMs?: number;
-  /** Indexes pending writes for search. @returns whether every member's index is complete. */
+  /** Lets the members index pending writes, if they keep a search index. @returns whether they have finished. */
   readonly isIndexed?: () => Promise<boolean>;
   /** The sums of all members since their start. */
   readonly counts?: () => Promise<Counts>;

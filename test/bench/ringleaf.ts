@@ -1,7 +1,9 @@
 /** Ordinary members of a built checkout, with a plain HTTP client and that checkout's typed client. */
 import assert from 'node:assert/strict';
 import { isUtf8 } from 'node:buffer';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 import type { Client, connect, ReadOptions } from '../../main/client/index.ts';
 import type { Liveness } from '../../p2p/types.ts';
@@ -15,11 +17,14 @@ import {
 } from '../cluster/harness/member-harness.ts';
 import { countIn, KeptConnections, type HttpAnswer } from './kept-connections.ts';
 import { type Cluster, MEMBERS, type PeerClient, type PeerSystem } from './peer-system.ts';
+import { cpuMicros } from './processes.ts';
 
 export interface Ringleaf extends Cluster {
   readonly members: readonly RunningMember[];
   connectTyped(hasSearch: boolean): Promise<PeerClient>;
   connectHttp(hasSearch: boolean): Promise<PeerClient>;
+  /** Searches once, so that the members keep their indexes at any size. */
+  useIndexes(): Promise<void>;
 }
 
 interface Buckets {
@@ -32,13 +37,24 @@ const BASE_CLIENTS = [
   { name: 'http', title: 'plain HTTP', method: 'connectHttp' },
 ] as const;
 
-export const RINGLEAF_CLIENTS = [true, false].flatMap((hasSearch) =>
+/** A client that `isSearched` affects the other clients of its team. */
+const VARIANTS = [
+  { name: '', title: '', hasSearch: true, isSearched: false },
+  { name: '-nosearch', title: ', without search', hasSearch: false, isSearched: false },
+  { name: '-searched', title: ', searched', hasSearch: true, isSearched: true },
+];
+
+export const RINGLEAF_CLIENTS = VARIANTS.flatMap(({ name, title, hasSearch, isSearched }) =>
   BASE_CLIENTS.map((base) => ({
-    name: hasSearch ? base.name : `${base.name}-nosearch`,
-    title: hasSearch ? base.title : `${base.title}, without search`,
+    name: base.name + name,
+    title: base.title + title,
     base,
     hasSearch,
-    open: (team: Ringleaf) => team[base.method](hasSearch),
+    isSearched,
+    async open(team: Ringleaf) {
+      if (isSearched) await team.useIndexes();
+      return team[base.method](hasSearch);
+    },
   })),
 );
 
@@ -47,6 +63,8 @@ const WITHOUT_SEARCH: Buckets = { siblings: 'plain', lww: 'plain-lww' };
 /** The product's default. The harness gives teams fewer. */
 const PARTITIONS = ['--partitions', '1024'];
 const HAS_SIBLINGS = 300;
+/** Indexing begins within this pause, and then takes more CPU time than this. */
+const PAUSE = { ms: 700, microsPerMember: 40_000 };
 
 export async function startRingleaf(
   dir: string,
@@ -67,6 +85,7 @@ export async function startRingleaf(
     headers: `Host: 127.0.0.1:${port}\r\nAuthorization: Bearer ${token}\r\n`,
   }));
   const clients: Client[] = [];
+  let isSearched = false;
   return {
     members,
     warmUpMs: 4_000,
@@ -82,7 +101,14 @@ export async function startRingleaf(
       clients.push(...opened);
       return typedClient(opened, await bucketsOf(hasSearch), contentType);
     },
-    isIndexed: async () => (await Promise.all(running().map(isIndexed))).every(Boolean),
+    async useIndexes() {
+      isSearched = true;
+      await Promise.all(running().map(isIndexed));
+    },
+    async isIndexed() {
+      if (isSearched) return (await Promise.all(running().map(isIndexed))).every(Boolean);
+      return !members.some(({ dataDir }) => existsSync(join(dataDir, 'search'))) || staysIdle(running());
+    },
     async restart(index) {
       const killed = memberAt(index);
       const args = [...samePlace(killed), '--http', `127.0.0.1:${killed.port}`];
@@ -135,6 +161,14 @@ async function isIndexed(member: RunningMember): Promise<boolean> {
   const answer = await member.ask('GET', '/v1/search?q=matchesnothing');
   assert.equal(answer.status, 200, answer.text);
   return answer.json().complete === true;
+}
+
+/** A small store and 0.10 index unasked, once the writes pause. A search would make a member keep its index. */
+async function staysIdle(members: readonly RunningMember[]): Promise<boolean> {
+  const pids = members.flatMap(({ child }) => child.pid ?? []);
+  const before = cpuMicros(pids);
+  await sleep(PAUSE.ms);
+  return cpuMicros(pids) - before < PAUSE.microsPerMember * pids.length;
 }
 
 function typedClient(clients: readonly Client[], names: Buckets, contentType: string): PeerClient {

@@ -59,8 +59,7 @@ class Writer {
     await this.#put('', 'application/json', '{"merging":"auto","n":"all"}');
     for (let at = 0; at < LINKED_NOTES; at += 1) await this.#put(`/keys/Topic%20${at}.md`, 'text/markdown', '[[Plan]]');
     await this.save();
-    // A search opens each member's index.
-    await this.team.isIndexed?.();
+    await this.team.useIndexes();
   }
 
   async save(): Promise<void> {

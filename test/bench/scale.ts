@@ -111,6 +111,7 @@ try {
   team = await startRingleaf(dir, PROJECT_ROOT, 'application/json');
   const [first, second, last] = team.members;
   assert.ok(first && second && last);
+  await team.useIndexes();
   const loaded = await load(team);
   const disk = await measureDisk(last, others);
   await allSeeAll([first, second, ...others]);

@@ -49,6 +49,8 @@ async function search(member: RunningMember, q: string, loose = false): Promise<
 }
 
 async function load(team: Team): Promise<void> {
+  // The members keep only an index that is in use.
+  for (const member of team) await search(member, 'matchesnothing');
   for (let from = 0; from < NOTES; from += NOTES_A_BATCH) {
     const puts = Array.from({ length: Math.min(NOTES_A_BATCH, NOTES - from) }, (_, at) => ({
       key: `${nameOf(from + at)}.md`,

@@ -221,8 +221,8 @@ bucket has that name.`,
       defineCommand('indexing', {
         words: 'BUCKET [on|off]',
         does: 'Show or change whether a bucket is searchable',
-        more: `Turning it off saves processor time on every write. Search, tags, titles, backlinks, reminders and
-double bookings then leave the bucket out. Turning it on again rebuilds its index.`,
+        more: `When it is off, search, tags, titles, backlinks, reminders and double bookings leave the bucket out.
+That saves processor time on devices that keep a search index. Turning it on again rebuilds its index.`,
         examples: ['ringleaf indexing sessions off'],
         load: async () => (await import('../records/folder-commands.ts')).indexing,
       }),

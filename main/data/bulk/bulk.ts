@@ -29,7 +29,7 @@ import { type BucketPorts, moveSteps, prepareBuckets } from './steps.ts';
 
 export interface BulkInit extends BucketPorts, Pick<RunInit, 'forwarder' | 'rows'> {
   readonly portsOf: (engine: Engine) => MovingKeys;
-  readonly links: Pick<Links, 'planRelink' | 'findExclusiveAttachments' | 'linkedFromOutside'>;
+  readonly links: Pick<Links, 'requireIndex' | 'planRelink' | 'findExclusiveAttachments' | 'linkedFromOutside'>;
   readonly jobs: Jobs;
 }
 
@@ -130,6 +130,8 @@ export async function startBulk(scope: Scope, init: BulkInit): Promise<Bulk> {
       // A mirror starts moves without a call.
       requireAccess(engine, 'editor');
       const { steps, areAttachmentsLeft } = await moveSteps(engine, links, items);
+      // The links to the moved keys would be broken for as long as the build takes.
+      await links.requireIndex();
       const [only] = steps;
       // A move that finds nothing must not create its target bucket.
       const isMissing =

@@ -20,6 +20,7 @@ import { type Read, savedRows, type SavedRows, savedValueOrUndefined } from '../
 import { isFile } from '../../shared/content-type.ts';
 import { essenceOf, isJsonType } from '../../shared/type-essence.ts';
 import { readSchema } from '../columns/schemas.ts';
+import { unlessIndexing } from '../index-queries/still-indexing.ts';
 import type { Links } from '../links/links.ts';
 import { covering, hashOfParts, isDeparture, isLive } from '../../base/formats/versions.ts';
 import { hasTrait } from '../../shared/fields/column-types.ts';
@@ -168,8 +169,8 @@ export class Scan {
   ): Promise<boolean> {
     if (due.length === 0) return true;
     const files = due.map(({ row }) => row.key);
-    const { linked, unindexed } =
-      (await unlessUnreachable(this.#ports.links.linkedFiles(this.#bucket, files, this.#gone, extent))) ?? {};
+    const proof = this.#ports.links.linkedFiles(this.#bucket, files, this.#gone, extent);
+    const { linked, unindexed } = (await unlessIndexing(unlessUnreachable(proof))) ?? {};
     if (linked === undefined) {
       this.counts.filesKept = true;
       if (unindexed !== undefined) this.counts.unindexed = unindexed;

@@ -17,6 +17,7 @@ import { loadLineage } from '../moves/record/lineage.ts';
 import { covering, isLive } from '../../base/formats/versions.ts';
 import { findMove, movedTo } from '../moves/lookup/trail.ts';
 import type { Search } from '../search/search.ts';
+import { whenIndexed } from '../index-queries/still-indexing.ts';
 import { notesLinkingTo } from '../links/relink-moved.ts';
 import { relink } from '../links/relink.ts';
 import type { Routes } from './routes.ts';
@@ -87,7 +88,7 @@ async function findDeadLinks(
   const values = read.siblings.flatMap(({ value, contentType }) => (value ? { bytes: value, contentType } : []));
   const targets = (await links.scan(note.bucket, values)).links;
   if (targets.length === 0) return { links: [], isProven: true };
-  await search.linkIndex().catchUp(INDEX_WAIT_MS);
+  await whenIndexed(() => search.linkIndex().catchUp(INDEX_WAIT_MS));
   const answer = await links.resolve({ note, targets }, { mode: 'proof' });
   const unresolved = targets.filter((_, at) => answer.resolved[at] === null);
   // The caller reads the key that a path names. Only the index can tell that no key has a short name.

@@ -14,6 +14,7 @@ import { personKey } from '../../shared/people/names.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { listReachableSchemas } from '../columns/schemas.ts';
 import type { IndexQueries } from '../index-queries/index-queries.ts';
+import { isStillIndexing } from '../index-queries/still-indexing.ts';
 import type { People } from '../people/people.ts';
 import { listParents } from '../reads/parents.ts';
 import { type AskDates, BOOKINGS, registerDates } from '../reminders/date-questions.ts';
@@ -127,6 +128,9 @@ export class Clashes {
       this.#remote.noteAnswer(isPartial);
       const found = all.flatMap((one) => one.found).sort((a, b) => a.start.localeCompare(b.start));
       return { found, complete, isPartial, unindexed };
+    } catch (error) {
+      if (isStillIndexing(error)) this.#outdate();
+      throw error;
     } finally {
       this.#queries -= 1;
     }

@@ -24,10 +24,12 @@ import { parseReadMark, readMarkKey, setFlagKey } from '../comments/read-marks.t
 import { commentOf, readCommentCopies } from '../comments/threads.ts';
 import { findRecord } from '../ids/ids.ts';
 import { Registry } from '../ids/registry.ts';
+import { isStillIndexing, unlessIndexing } from '../index-queries/still-indexing.ts';
 import type { People } from '../people/people.ts';
 import { NotificationTimer } from '../reminders/notification-timer.ts';
 import { RemoteChanges } from '../reminders/remote-changes.ts';
 import type { InboxRow, NoticeRow } from '../search/protocol.ts';
+import type { Search } from '../search/search.ts';
 import { parseJsonRow } from './addressees.ts';
 import { Clashes, type ClashesInit } from './clashes.ts';
 import { foldNotices } from './folding.ts';
@@ -36,6 +38,7 @@ import { unindexedField } from '../search/switches.ts';
 
 export interface InboxInit extends ClashesInit {
   readonly store: Pick<Store, 'meta' | 'commit'>;
+  readonly search: Pick<Search, 'linkIndex' | 'linkIndexIfKept'>;
   readonly people: Pick<People, 'all' | 'actor' | 'resolve' | 'onChange'>;
   readonly self: MemberId;
 }
@@ -247,7 +250,10 @@ export class Inbox {
   async #rows(phone?: Phone, waitMs = INDEX_WAIT_MS): Promise<Rows> {
     if (!hasComments(this.#init.engine)) return { rows: [], notices: [], complete: true };
     const index = this.#init.search.linkIndex();
-    const complete = await index.catchUp(waitMs, isRecord);
+    const complete = await index.catchUp(waitMs, isRecord).catch((error: unknown) => {
+      if (isStillIndexing(error)) this.#events.add();
+      throw error;
+    });
     if (!complete) this.#events.add();
     const names = this.#names(phone);
     const local = await this.#localMarks.all();
@@ -316,9 +322,9 @@ export class Inbox {
   async #deleteObsoleteMarks(): Promise<Progress> {
     const { engine, search, people, self } = this.#init;
     if (isReader(engine)) return 'done';
-    const index = search.linkIndex();
+    const index = search.linkIndexIfKept();
     const isWhole = this.#holdsComments();
-    if (!(await index.catchUp(INDEX_WAIT_MS, isRecord))) return 'retry';
+    if (index === undefined || (await unlessIndexing(index.catchUp(INDEX_WAIT_MS, isRecord))) !== true) return 'retry';
     const own = people.all.filter(({ devices }) => devices.some(({ memberId }) => memberId === self));
     const names = [...this.#names(), ...own.flatMap(({ name, aliases }) => [name, ...aliases].map(personKey))];
     const keys = await index.obsoleteMarks(names, toIso(engine.earliestMs() - NOTICE_LIFE_MS));

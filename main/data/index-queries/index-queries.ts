@@ -4,19 +4,35 @@ import { type BucketLayout, isInternalBucket, type MemberId } from '../../../p2p
 import type { Scope } from '../../base/runtime/scope.ts';
 import type { BucketNames, BucketNamesInit } from './bucket-names.ts';
 import { Gathering } from './gathering.ts';
-import { type Assignment, decode, decodeReply, encode, type PeerQuery, type Reply, REQUEST } from './protocol.ts';
+import {
+  type Assignment,
+  decode,
+  decodeReply,
+  encode,
+  INDEXING,
+  isIndexing,
+  type PeerQuery,
+  type Reply,
+  REQUEST,
+} from './protocol.ts';
 import type { Ask, Asked, AskOptions, Gathered, Mode, Question, Share } from './question.ts';
+import { stillIndexing } from './still-indexing.ts';
 
 export interface IndexQueriesInit extends Pick<BucketNamesInit, 'engine' | 'ring'> {
   readonly bucketNames: BucketNames;
   readonly self: MemberId;
   /** The buckets that this member does not index. Each change yields a new set. */
   readonly switches: { readonly off: ReadonlySet<string> };
-  /** Indexes pending changes. Resolves with whether the index is up to date. */
-  readonly catchUp: (waitMs: number) => Promise<boolean>;
+  /** See `Search`. */
+  readonly search: {
+    awaitBuild(waitMs: number, options: { readonly withTexts: boolean }): Promise<boolean>;
+    linkIndex(): { catchUp(waitMs: number): Promise<boolean> };
+  };
 }
 
 type Handler<P, R> = (params: P, asked: Asked) => Promise<R>;
+/** `undefined` declines. */
+type Served<R> = Reply<R> | typeof INDEXING | undefined;
 
 /** How long a peer waits for its index, and how long the asker waits for one peer and for all. */
 const TIMES: Readonly<Record<Mode, Readonly<Record<'catchUpMs' | 'requestMs' | 'totalMs', number>>>> = {
@@ -28,11 +44,13 @@ export const UNKNOWN_BUCKETS = '*';
 export class IndexQueries {
   readonly #init: IndexQueriesInit;
   readonly #names: BucketNames;
-  readonly #servers = new Map<string, (query: PeerQuery) => Promise<Reply<unknown> | undefined>>();
+  readonly #servers = new Map<string, (query: PeerQuery) => Promise<Served<unknown>>>();
+  readonly #stopping: AbortSignal;
 
   constructor(scope: Scope, init: IndexQueriesInit) {
     this.#init = init;
     this.#names = init.bucketNames;
+    this.#stopping = scope.signal;
     init.ring.serveIndexQueries(async (bytes, isFromReader) => {
       try {
         return scope.signal.aborted ? undefined : await this.#receive(bytes, isFromReader);
@@ -51,7 +69,7 @@ export class IndexQueries {
     if (this.#servers.has(question.name)) throw new Error(`The question ${question.name} is already registered.`);
     this.#servers.set(question.name, (query) => {
       const params = v.parse(question.params, query.params, { abortEarly: true });
-      return this.#serve(query, (asked) => answer(params, asked));
+      return this.#serve(query, question.needsTexts === true, (asked) => answer(params, asked));
     });
     return (params, options = {}) => this.#ask(question, params, options, answer);
   }
@@ -101,12 +119,13 @@ export class IndexQueries {
     if (layouts.length === 0) return { own: await answerHere(() => []), others: [], uncovered: unknown };
 
     const { requestMs: timeoutMs, totalMs } = TIMES[mode];
+    const unbuilt: Assignment[] = [];
     const ask = async (member: MemberId, assigned: readonly Assignment[]): Promise<Reply<R> | undefined> => {
       const query = encode({ question: question.name, params, mode, scope, assigned });
       const outcome = await engine.execute({ kind: 'index-query', member, query, timeoutMs });
-      return outcome.kind === 'index-query' && outcome.answer
-        ? decodeReply(question.result, outcome.answer)
-        : undefined;
+      if (outcome.kind !== 'index-query' || !outcome.answer) return undefined;
+      if (isIndexing(outcome.answer)) unbuilt.push(...assigned);
+      return decodeReply(question.result, outcome.answer);
     };
     const gathering = new Gathering({ clock: engine.clock, self, mode, layouts, peers: ring.onlinePeers(), ask });
     // An incomplete or standby copy is better than none, so this member answers last if it may have to fill gaps.
@@ -116,6 +135,10 @@ export class IndexQueries {
       gathered,
       mayFillGaps ? gathered.then(() => answerHere((layout) => gathering.uncovered(layout))) : answerHere(() => []),
     ]);
+    for (const layout of layouts) {
+      const awaited = new Set(unbuilt.flatMap((one) => (one.buckets === layout.buckets ? one.partitions : [])));
+      if (gathering.uncovered(layout).some((partition) => awaited.has(partition))) throw stillIndexing(this.#stopping);
+    }
     const uncovered = layouts.filter(
       (one) => gathering.uncovered(one).length > 0 || !this.#holds({ buckets: one.buckets, partitions: [...one.held] }),
     );
@@ -135,8 +158,9 @@ export class IndexQueries {
 
   async #serve<R>(
     { mode, scope, assigned }: PeerQuery,
+    withTexts: boolean,
     answer: (asked: Asked) => Promise<R>,
-  ): Promise<Reply<R> | undefined> {
+  ): Promise<Served<R>> {
     const named = assigned.flatMap(({ buckets }) => buckets);
     if (coverable(named, scope).length < named.length) return undefined;
     // The member that asks has another view of the switches, and would take an empty answer for a whole one.
@@ -144,7 +168,10 @@ export class IndexQueries {
     if (named.some((bucket) => off.has(bucket))) return undefined;
     const accepted = assigned.map((one) => ({ buckets: one.buckets, partitions: this.#heldOf(one) }));
     if (accepted.every(({ partitions }) => partitions.length === 0)) return undefined;
-    if (!(await this.#init.catchUp(TIMES[mode].catchUpMs))) return undefined;
+    const { engine, search } = this.#init;
+    const untilMs = engine.clock.nowMs() + TIMES[mode].catchUpMs;
+    if (!(await search.awaitBuild(TIMES[mode].catchUpMs, { withTexts }))) return INDEXING;
+    if (!(await search.linkIndex().catchUp(untilMs - engine.clock.nowMs()))) return undefined;
     const result = await answer({ share: shareOf(accepted, false), scope, isLocal: false });
     // A partition may have been handed off in the meantime, or a bucket's search turned off.
     if (off !== this.#init.switches.off || !accepted.every((one) => this.#holds(one))) return undefined;

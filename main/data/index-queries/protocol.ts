@@ -32,7 +32,10 @@ export interface Reply<R> {
 
 const REPLY = v.object({ covered: v.array(partitions), result: v.optional(v.unknown()) });
 
-export function encode(message: v.InferOutput<typeof REQUEST> | Reply<unknown>): Uint8Array {
+/** Declines because the index is being built for its first use. 0.10 takes it for an invalid reply, which also declines. */
+export const INDEXING = 'indexing';
+
+export function encode(message: v.InferOutput<typeof REQUEST> | Reply<unknown> | typeof INDEXING): Uint8Array {
   return Buffer.from(JSON.stringify(message));
 }
 
@@ -43,6 +46,10 @@ export function decode<T>(schema: v.GenericSchema<unknown, T>, bytes: Uint8Array
   } catch {
     return undefined;
   }
+}
+
+export function isIndexing(bytes: Uint8Array): boolean {
+  return Buffer.compare(bytes, encode(INDEXING)) === 0;
 }
 
 export function decodeReply<R>(schema: v.GenericSchema<unknown, R>, bytes: Uint8Array): Reply<R> | undefined {

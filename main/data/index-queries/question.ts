@@ -4,6 +4,8 @@ import type * as v from 'valibot';
 /** Parameters and result travel as JSON. A released question gets a new name if either changes its meaning. */
 export interface Question<P, R> {
   readonly name: string;
+  /** Whether the answer depends on the texts of documents. */
+  readonly needsTexts?: boolean;
   /** Validates a peer's parameters, and must bound the work that they cause. */
   readonly params: v.GenericSchema<unknown, P>;
   readonly result: v.GenericSchema<unknown, R>;
@@ -48,5 +50,5 @@ export interface Gathered<R> {
   readonly uncovered: readonly string[];
 }
 
-/** Rejects only if this member's own answer fails. */
+/** Rejects if this member's own answer fails, and with `stillIndexing` rather than omit what an owner is indexing. */
 export type Ask<P, R> = (params: P, options?: AskOptions) => Promise<Gathered<R>>;

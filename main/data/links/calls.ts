@@ -43,7 +43,7 @@ export const LINK_CALLS = defineCalls<LinksHost>()({
     phone: true,
     scoped: true,
     handle: async (host, name, _, grant) =>
-      markedIfRemoved(engineOf(host), await host.session.links.links(name, { grant })),
+      markedIfRemoved(engineOf(host), await host.session.links.tryLinks(name, { grant })),
   },
   linkingRows: {
     needs: 'reader',
@@ -62,7 +62,7 @@ export const LINK_CALLS = defineCalls<LinksHost>()({
       deleted: optionalFlag,
     }),
     phone: true,
-    handle: (host, params) => host.session.links.resolve(params),
+    handle: (host, params) => host.session.links.tryResolve(params),
   },
   tags: {
     needs: 'reader',

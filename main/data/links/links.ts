@@ -1,6 +1,9 @@
 /**
  * Answers questions about links from the team's search indexes. In a partitioned bucket, keys that a link names by their
  * full path are also read, which works with owners whose index cannot answer.
+ *
+ * While an index is being built for its first use, a method that precedes a change fails with `stillIndexing`. A method
+ * that a job needs midway waits for the build.
  */
 import { isInternalBucket } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
@@ -41,6 +44,7 @@ import { isJsonType } from '../../shared/type-essence.ts';
 import { bodyColumn, titleColumn } from '../../shared/columns/roles.ts';
 import { listSchemas, readSchema } from '../columns/schemas.ts';
 import type { Mode } from '../index-queries/question.ts';
+import { whenIndexed } from '../index-queries/still-indexing.ts';
 import { EditedLinks } from './edited-links.ts';
 import { findLinkingRows, isLink, PendingLinks, tablesLinkingTo, type Tables } from './linking-rows.ts';
 import { LinkOwners, type LinkOwnersInit } from './link-owners.ts';
@@ -67,6 +71,10 @@ interface LinksOptions {
   readonly grant?: Grant | undefined;
   /** Code that acts on a missing link needs `proof`, and must check the answer with `isWhole`. */
   readonly mode?: Mode;
+}
+
+interface ResolveOptions extends Pick<LinksOptions, 'mode'> {
+  readonly byTitle?: boolean;
 }
 
 interface GraphOptions extends Pick<LinksOptions, 'grant'> {
@@ -120,8 +128,18 @@ export class Links {
     this.#pending = new PendingLinks(engine);
   }
 
+  /** Fails with `stillIndexing` unless this device's index is built in time. */
+  async requireIndex(): Promise<void> {
+    await this.#search.linkIndex().catchUp(0);
+  }
+
   /** @throws ApiError `NOT_FOUND`. */
-  async links(name: KeyName, { grant, mode = 'display' }: LinksOptions = {}): Promise<KeyLinks> {
+  links(name: KeyName, options?: LinksOptions): Promise<KeyLinks> {
+    return whenIndexed(() => this.tryLinks(name, options));
+  }
+
+  /** Like `links`, for a request, which cannot outwait a build. */
+  async tryLinks(name: KeyName, { grant, mode = 'display' }: LinksOptions = {}): Promise<KeyLinks> {
     const { off } = this.#switches;
     const isVisible = ({ bucket }: { readonly bucket: string }): boolean => grant?.mayRead(bucket) ?? true;
     const index = this.#search.linkIndex();
@@ -175,9 +193,14 @@ export class Links {
     return this.#search.linkIndex().scan(values, bodyColumn(schema?.columns ?? [])?.field);
   }
 
-  async resolve(
+  resolve(params: Params<'resolveLinks'>, options?: ResolveOptions): Promise<Result<'resolveLinks'>> {
+    return whenIndexed(() => this.tryResolve(params, options));
+  }
+
+  /** Like `resolve`, for a request, which cannot outwait a build. */
+  async tryResolve(
     params: Params<'resolveLinks'>,
-    { byTitle = true, mode = 'display' }: { readonly byTitle?: boolean; readonly mode?: Mode } = {},
+    { byTitle = true, mode = 'display' }: ResolveOptions = {},
   ): Promise<Result<'resolveLinks'>> {
     const { note, targets, deleted } = params;
     const index = this.#search.linkIndex();
@@ -208,18 +231,24 @@ export class Links {
     const index = this.#search.linkIndex();
     const { links } = await this.scan(note.bucket, [{ bytes: Buffer.from(source), contentType }]);
     if (links.length === 0) return [];
-    const complete = await index.catchUp(WAIT_MS);
+    const complete = await whenIndexed(() => index.catchUp(WAIT_MS));
     const folders = await listTitles(this.#engine);
     const unindexed = namesIn({ ...note, links }, folders).filter(
       ({ bucket }) => !complete || !this.#indexesAll(bucket),
     );
     const graph = await this.#openGraph('display');
-    const deleted = await graph.query('deletedTargets', { keys: [], folders }, (all) => [note, links, all]);
+    const deleted = await whenIndexed(() =>
+      graph.query('deletedTargets', { keys: [], folders }, (all) => [note, links, all]),
+    );
     return distinctNames([...deleted, ...unindexed]);
   }
 
   /** Call this after the keys have moved, and before any link is rewritten. */
-  async planRelink(moves: readonly Move[]): Promise<RelinkPlan> {
+  planRelink(moves: readonly Move[]): Promise<RelinkPlan> {
+    return whenIndexed(() => this.#planRelink(moves));
+  }
+
+  async #planRelink(moves: readonly Move[]): Promise<RelinkPlan> {
     const { off } = this.#switches;
     const complete = await this.#search.linkIndex().catchUp(MOVE_WAIT_MS);
     const known = await this.#withTargets(
@@ -293,12 +322,14 @@ export class Links {
   }
 
   /** Returns those of `names` that a text may link to: all of them if some texts could not be checked. */
-  async linkedAmong(names: readonly KeyName[]): Promise<readonly KeyName[]> {
-    const { off } = this.#switches;
-    if (!(await this.#search.linkIndex().catchUp(WAIT_MS))) return names;
-    const graph = await this.#openGraph('proof', { off });
-    const linked = await graph.query('linkedFiles', await this.#withTargets([], true), (all) => [names, [], all]);
-    return graph.isWhole ? linked : names;
+  linkedAmong(names: readonly KeyName[]): Promise<readonly KeyName[]> {
+    return whenIndexed(async () => {
+      const { off } = this.#switches;
+      if (!(await this.#search.linkIndex().catchUp(WAIT_MS))) return names;
+      const graph = await this.#openGraph('proof', { off });
+      const linked = await graph.query('linkedFiles', await this.#withTargets([], true), (all) => [names, [], all]);
+      return graph.isWhole ? linked : names;
+    });
   }
 
   /** Finds the files in or below each note's folder that no key outside `notes` links to. */

@@ -12,6 +12,7 @@ import type { Grant } from '../../base/engine/grant.ts';
 import { localDay } from '../../base/formats/timestamp.ts';
 import type { ReachableSchemas } from '../columns/schemas.ts';
 import { type IndexQueries, UNKNOWN_BUCKETS } from '../index-queries/index-queries.ts';
+import { isStillIndexing } from '../index-queries/still-indexing.ts';
 import type { People } from '../people/people.ts';
 import type { DatedRow, DateQuery } from '../search/protocol.ts';
 import type { LinkIndex } from '../search/search.ts';
@@ -129,7 +130,14 @@ export class Reminders {
     const columns = declared.columns.filter(({ bucket }) => mayRead(bucket));
     const today = localDay(this.#scope.clock.wallMs());
     const unindexed = this.#init.indexQueries.unindexed({ buckets: columns.map(({ bucket }) => bucket) });
-    const { found, complete: isIndexed, partial: uncovered } = await this.#find(columns, today, days, phone);
+    const {
+      found,
+      complete: isIndexed,
+      partial: uncovered,
+    } = await this.#find(columns, today, days, phone).catch((error: unknown) => {
+      if (isStillIndexing(error)) this.#markChanged();
+      throw error;
+    });
     // A missing schema may declare a reminder in any bucket that this device has yet to fetch.
     const unknown = declared.isPartial ? await this.#init.indexQueries.notHeldWhole() : [];
     const partial = [...new Set([...uncovered, ...unknown])].filter(

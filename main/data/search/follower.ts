@@ -63,6 +63,7 @@ export class SearchIndexFollower {
   readonly #scope: Scope;
   /** True once the initial comparison has finished. */
   #isWhole = false;
+  #hasCompared = false;
   /** True if the index differs from the store in keys that are not known to be pending. */
   #isBehind = false;
   #comparison: LeafComparison | undefined;
@@ -102,6 +103,11 @@ export class SearchIndexFollower {
 
   get isReadingDocuments(): boolean {
     return this.#documents.isReadingTexts;
+  }
+
+  /** Whether a comparison has run to its end since the start. */
+  get hasCompared(): boolean {
+    return this.#hasCompared;
   }
 
   changed(bucket: string, key: string): void {
@@ -174,6 +180,7 @@ export class SearchIndexFollower {
     while (!signal.aborted) {
       await this.#compareAll();
       this.#isWhole = true;
+      this.#hasCompared ||= !this.#isBehind && !signal.aborted;
       const untilMs = this.#scope.clock.nowMs() + COMPARE_AGAIN_MS;
       do {
         if (this.#pending.hasSpilled) await this.#takeSpilled();

@@ -58,6 +58,7 @@ const HIT = v.object({
 
 const SEARCH = {
   name: 'search',
+  needsTexts: true,
   params: v.pipe(
     v.object({ ...SEARCH_TERMS, after: v.optional(RANK), limit: schemas.integer(1, RANKS_MAX), withHits: v.boolean() }),
     v.check(({ limit, withHits }) => !withHits || limit <= HITS_LIMIT_MAX),

@@ -1,5 +1,5 @@
 /** Full-text search over the records on this device. */
-import { join } from 'node:path';
+import { dirname } from 'node:path';
 import { performance } from 'node:perf_hooks';
 import { CorruptRecordError, IDS_BUCKET, keyRef, storedValues, type StoredValue } from '../../../p2p/index.ts';
 import { toIso } from '../../base/engine/outcomes.ts';
@@ -10,18 +10,23 @@ import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { looseQueryOf } from '../../shared/search/loose.ts';
-import { keyId } from '../../shared/same-key.ts';
 import { splitQueryWords } from '../../shared/search/words.ts';
+import { stillIndexing } from '../index-queries/still-indexing.ts';
 import { type CommentHits, commentHits, type CommentPage, NO_COMMENT_HITS } from './comment-hits.ts';
 import { isIndexedInternalKey } from './comment-tables.ts';
 import { SearchIndexFollower, type FollowerInit, type MayLag } from './follower.ts';
 import { startIndex, type Index } from './index-thread.ts';
-import { PENDING_MAX } from './pending-keys.ts';
+import { indexFileOf, type IndexUse } from './index-use.ts';
+import { LazyIndex } from './lazy-index.ts';
 import type { LinkIndexCalls, Query, RankedKeys, ShareQuery, Sought } from './protocol.ts';
 import type { Ranked } from './rank.ts';
 import type { Found } from './texts.ts';
 import type { SearchSwitches } from './switches.ts';
 
+/**
+ * Each query counts as a use of the index. If the index was dropped for lack of use, queries wait for it to be built,
+ * and fail with `stillIndexing` after `BUILD_WAIT_MS`.
+ */
 export interface Search {
   /** @throws ApiError `BAD_REQUEST` as `parseQuery` does. */
   find(question: SearchRequest): Promise<SearchPage>;
@@ -32,6 +37,15 @@ export interface Search {
   ): Promise<ShareHits>;
   findComments(query: Sought, page: CommentPage): Promise<CommentHits>;
   linkIndex(): LinkIndex;
+  /** For background work, which must not count as a use. */
+  linkIndexIfKept(): LinkIndex | undefined;
+  /**
+   * Counts as a use, and resolves with whether queries are answered.
+   * @param options `withTexts` also waits for the texts of documents, which only a search needs.
+   */
+  awaitBuild(waitMs: number, options: { readonly withTexts: boolean }): Promise<boolean>;
+  /** Counts as a use, and returns at once. */
+  keep(): void;
   /** Rewrites the index without the words of deleted values. @throws if the index is not up to date. */
   purge(): Promise<void>;
 }
@@ -90,42 +104,38 @@ export interface SearchInit {
   /** Without it, every bucket is indexed. */
   readonly switches?: Pick<SearchSwitches, 'off' | 'onChange'>;
   readonly documents?: FollowerInit['documents'];
+  /** Without it, the index is always kept. */
+  readonly use?: IndexUse;
 }
 
-/** The index is outside the store's folder, so that archiving or copying the store leaves the index out. */
-export const SEARCH_INDEX_DIR = 'search';
-/** To keep startup fast, the index opens after this delay, at the first query, or once `PENDING_MAX` keys wait. */
-const OPENS_AFTER_MS = 10_000;
 /** Indexing is deferred while event loop utilization exceeds this. */
 const BUSY_SHARE = 0.2;
 const CATCH_UP_POLL_MS = 20;
+/** With the wait for the other owners, a request still ends before a client takes the member for hung. */
+const BUILD_WAIT_MS = 15_000;
 const PURGE_WAIT_MS = 10_000;
 const CHANGES: ReadonlySet<string> = new Set(['put', 'delete', 'conflict', 'resolved']);
 
-export function openSearch(parent: Scope, init: SearchInit): Search {
-  // The index opens late, but must stop after the features that use it.
-  const scope = parent.child();
-  let opened: Opened | undefined;
-  /** The keys that have changed before the index opened. */
-  const early = new Map<string, KeyName>();
-  const open = (): Opened => {
-    opened ??= openIndexOf(scope, init);
-    for (const { bucket, key } of early.values()) opened.changed(bucket, key);
-    early.clear();
-    return opened;
-  };
-  watchChanges(scope, init, (bucket, key) => {
-    if (opened !== undefined) return opened.changed(bucket, key);
-    early.set(keyId({ bucket, key }), { bucket, key });
-    if (early.size >= PENDING_MAX) open();
+export function openSearch(scope: Scope, init: SearchInit): Search {
+  const index = new LazyIndex(scope, {
+    dir: dirname(indexFileOf(init)),
+    use: init.use,
+    open: (own, removed) => openIndexOf(own, init, { removed, stopping: scope.signal }),
   });
-  scope.after(OPENS_AFTER_MS, open);
+  watchChanges(scope, init, (bucket, key) => index.changed(bucket, key));
   return {
-    find: async ({ from, limit, buckets, ...terms }) => open().find({ ...parseQuery(terms, buckets), from, limit }),
-    findInShare: (query, options) => open().findInShare(query, options),
-    findComments: (query, page) => open().findComments(query, page),
-    linkIndex: () => open().linkIndex,
-    purge: () => open().purge(),
+    async find({ from, limit, buckets, ...terms }) {
+      // An invalid query is no use of the index.
+      const sought = parseQuery(terms, buckets);
+      return index.use().find({ ...sought, from, limit });
+    },
+    findInShare: (query, options) => index.use().findInShare(query, options),
+    findComments: (query, page) => index.use().findComments(query, page),
+    linkIndex: () => index.use().linkIndex,
+    linkIndexIfKept: () => index.ifKept()?.linkIndex,
+    awaitBuild: (waitMs, options) => index.use().awaitBuild(waitMs, options),
+    keep: () => index.keep(),
+    purge: () => index.ifKept()?.purge() ?? index.remove(),
   };
 }
 
@@ -142,7 +152,7 @@ export function completenessOf(isCurrent: boolean, isCut: boolean): Pick<SearchP
   return { complete: isCurrent && !isCut, ...(isCurrent && isCut && { cut: true }) };
 }
 
-interface Opened extends Pick<Search, 'findInShare' | 'findComments'> {
+interface Opened extends Pick<Search, 'findInShare' | 'findComments' | 'awaitBuild'> {
   readonly linkIndex: LinkIndex;
   changed(bucket: string, key: string): void;
   find(query: Query): Promise<SearchPage>;
@@ -170,12 +180,15 @@ function watchChanges(
 
 function openIndexOf(
   scope: Scope,
-  { dataDir, store, team, partitions, engine, comments, switches, documents }: SearchInit,
+  { dataDir, store, team, partitions, engine, comments, switches, documents, use }: SearchInit,
+  { removed, stopping }: { readonly removed: Promise<unknown>; readonly stopping: AbortSignal },
 ): Opened {
   const showsLatest = (bucket: string): boolean => engine.bucketSettings(bucket).resolution === 'lww';
   const omits = (bucket: string): boolean => switches?.off.has(bucket) === true;
-  const file = join(dataDir, SEARCH_INDEX_DIR, `${team}.sqlite`);
-  const index = startIndex({ file, secret: scope.files.key?.secret }, () => follower.compareAgain());
+  const isBuilding = (): boolean => use?.state === 'building';
+  const file = indexFileOf({ dataDir, team });
+  const thread = startIndex({ file, secret: scope.files.key?.secret }, () => follower.compareAgain());
+  const index = gated(thread, () => removed);
   scope.onStop(() => index.close().catch(() => undefined));
   const follower: SearchIndexFollower = new SearchIndexFollower(scope, {
     store,
@@ -183,7 +196,12 @@ function openIndexOf(
     partitions,
     showsLatest,
     omits,
-    documents,
+    documents: documents && {
+      isDocument: (key, value) => documents.isDocument(key, value),
+      // The devices whose turn comes first may keep no index.
+      obtainText: (name, value, waitedMs, signal) =>
+        documents.obtainText(name, value, isBuilding() ? Infinity : waitedMs, signal),
+    },
     isBusy: loopWatch(),
   });
   if (switches !== undefined) scope.onStop(switches.onChange(() => follower.compareAgain()));
@@ -205,6 +223,23 @@ function openIndexOf(
     return true;
   };
 
+  const awaitBuild: Search['awaitBuild'] = async (waitMs, { withTexts }) => {
+    const untilMs = scope.clock.nowMs() + waitMs;
+    while (isBuilding()) {
+      // This also keeps the follower from yielding to other work.
+      await follower.catchUp();
+      if (follower.hasCompared && !follower.isReadingDocuments) use?.noteBuilt();
+      if (!isBuilding() || (follower.hasCompared && !withTexts)) break;
+      if (stopping.aborted || scope.clock.nowMs() >= untilMs) return false;
+      await scope.clock.sleep(CATCH_UP_POLL_MS);
+    }
+    return true;
+  };
+
+  const requireBuild = async (withTexts: boolean): Promise<void> => {
+    if (!(await awaitBuild(BUILD_WAIT_MS, { withTexts }))) throw stillIndexing(stopping);
+  };
+
   const readHits = async (
     { words, loose }: Sought,
     names: readonly KeyName[],
@@ -222,11 +257,14 @@ function openIndexOf(
     return page.map((one, at) => hitOf(one, found[at]));
   };
 
+  const queries = gated({ ...index, catchUp }, () => requireBuild(false));
+
   const findComments: Search['findComments'] = async (query, page) =>
-    comments === undefined ? NO_COMMENT_HITS : commentHits(comments, index, query, page);
+    comments === undefined ? NO_COMMENT_HITS : commentHits(comments, queries, query, page);
 
   return {
-    linkIndex: { ...index, catchUp, read, edited: () => follower.edited() },
+    linkIndex: { ...queries, scan: index.scan, read, edited: () => follower.edited() },
+    awaitBuild,
     changed: (bucket, key) => follower.changed(bucket, key),
     async purge() {
       if (!(await catchUp(PURGE_WAIT_MS))) throw new Error('The search index is not up to date.');
@@ -240,6 +278,7 @@ function openIndexOf(
     },
     async find(query) {
       const { from, limit } = query;
+      await requireBuild(true);
       const isCurrent = (await follower.catchUp()) && !follower.isReadingDocuments;
       const { keys, isCut } = await index.find({ ...query, limit: limit + 1 });
       const hits = await readHits(query, keys.slice(0, limit));
@@ -256,6 +295,7 @@ function openIndexOf(
       };
     },
     async findInShare(query, { withHits, isCaughtUp }) {
+      await requireBuild(true);
       const isCurrent = (isCaughtUp || (await follower.catchUp())) && !follower.isReadingDocuments;
       const { ranks, cutTier } = await index.rank({ ...query, limit: query.limit + 1 });
       const names = ranks.slice(0, withHits ? query.limit : 0).map(([, , bucket, key]) => ({ bucket, key }));
@@ -264,6 +304,18 @@ function openIndexOf(
     },
     findComments,
   };
+}
+
+/** Makes each call wait for `gate`, and fail if it does. */
+function gated<Calls extends Readonly<Record<keyof Calls, (...args: never[]) => Promise<unknown>>>>(
+  calls: Calls,
+  gate: () => Promise<unknown>,
+): Calls {
+  const entries = (Object.keys(calls) as (keyof Calls)[]).map((name) => [
+    name,
+    (...args: never[]) => gate().then(() => calls[name](...args)),
+  ]);
+  return Object.fromEntries(entries) as Calls;
 }
 
 /** Returns a function that reports whether the event loop was busy since its previous call. */

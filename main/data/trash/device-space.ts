@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { StoreCounts } from '../../../p2p/index.ts';
 import type { DeviceSpace } from '../../contract/index.ts';
 import { STORE_DIR } from '../../base/device/data-dir.ts';
-import { SEARCH_INDEX_DIR } from '../search/search.ts';
+import { SEARCH_INDEX_DIR } from '../search/index-use.ts';
 import { mapLimit } from '../../shared/each-limit.ts';
 import { EDITING_DIR } from '../../shared/editing.ts';
 import { sum } from '../../shared/sum.ts';

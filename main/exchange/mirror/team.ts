@@ -12,6 +12,7 @@ import type { FolderDeletions } from '../../data/folder-moves/deletions.ts';
 import type { KnownMoves } from '../../data/folder-moves/folder-moves.ts';
 import type { FolderRemovals } from '../../data/folder-moves/removals.ts';
 import { folderContainsKey } from '../../data/folder-moves/routes.ts';
+import { whenIndexed } from '../../data/index-queries/still-indexing.ts';
 import type { MovingKeys } from '../../data/moves/index.ts';
 import type { Team } from './ports.ts';
 import type { LedgerMigration } from './workspace.ts';
@@ -33,7 +34,15 @@ export interface MirrorServices extends LedgerMigration {
 const MOVES_MAX = 1_000;
 
 export function createMirrorTeam(services: MirrorServices, signal: AbortSignal): Team {
-  const { engine, portsOf, files, jobs, merge, folderMoves } = services;
+  const { engine, portsOf, files, merge, folderMoves } = services;
+  const jobs: MirrorServices['jobs'] = {
+    ended: (id) => services.jobs.ended(id),
+    startMove: (items) =>
+      whenIndexed(async () => {
+        signal.throwIfAborted();
+        return services.jobs.startMove(items);
+      }),
+  };
   return {
     moves: portsOf(inBatches(engine)),
     files,
@@ -41,7 +50,7 @@ export function createMirrorTeam(services: MirrorServices, signal: AbortSignal):
     list: (bucket) => listFolderPages(engine, { bucket, prefix: '' }),
     writerOf: (member) => engine.personOf(member) ?? engine.nameOf(member),
     async moveFolder(from, to, keys) {
-      const moved = await unlessRefused(moveFolder(services, { from, to, folder: true }, keys));
+      const moved = await unlessRefused(moveFolder({ ...services, jobs }, { from, to, folder: true }, keys));
       signal.throwIfAborted();
       return moved ?? [];
     },

@@ -32,7 +32,11 @@ export function teamSession(teams: TeamDispatches, id: string): SessionDispatch 
       params: unknown,
       ...caller: [Phone?, Grant?, AbortSignal?]
     ): Promise<Result<C>> {
-      if (!Object.hasOwn(TEAM_LIST_CALLS, name)) return (await teams.awaitDispatch(id)).call(name, params, ...caller);
+      if (!Object.hasOwn(TEAM_LIST_CALLS, name)) {
+        const dispatch = await teams.awaitDispatch(id);
+        dispatch.keepIndex();
+        return dispatch.call(name, params, ...caller);
+      }
       const call: (typeof CALLS)[C] = CALLS[name];
       // These calls use only `teams`.
       return call.handle({ teams: teams.teamsFor(id) } as CallHost, checkParams(call.params, params));

@@ -19,7 +19,7 @@ import { renameWithRetry } from '../../base/disk/rename.ts';
 import type { DeviceKey } from '../../base/engine/engine.ts';
 import { commitFiles } from '../../base/runtime/convert-files.ts';
 import type { Conversion } from '../../contract/index.ts';
-import { SEARCH_INDEX_DIR } from '../../data/search/search.ts';
+import { SEARCH_INDEX_DIR } from '../../data/search/index-use.ts';
 
 export type Direction = Conversion['to'];
 type KeyHolder = Pick<DeviceKey, 'dataKey' | 'setDataKey'>;

@@ -52,6 +52,7 @@ import { readRowTitles } from '../../data/queries/row-titles.ts';
 import { Links } from '../../data/links/links.ts';
 import type { Reminders } from '../../data/reminders/reminders.ts';
 import { startReminders } from '../../data/reminders/start.ts';
+import { IndexUse } from '../../data/search/index-use.ts';
 import { type Listings, openListings } from '../../data/search/listings.ts';
 import { openRingSearch, type RingSearch } from '../../data/search/ring-search.ts';
 import { openSearch, type Search } from '../../data/search/search.ts';
@@ -175,15 +176,15 @@ async function startRecords(scope: Scope, parts: WithEngines) {
   const files = new Files({ engine, roomBytes, local: local.copies, team: local.team, unreplicated });
   const documents = new FileTexts(scope, { engine, files, self });
   const { partitions } = engine;
-  const search = openSearch(scope, { ...device, partitions, engine, comments: engine, switches, documents });
-  const catchUp = (waitMs: number): Promise<boolean> => search.linkIndex().catchUp(waitMs);
+  const use = await IndexUse.open(scope, device);
+  const search = openSearch(scope, { ...device, partitions, engine, comments: engine, switches, documents, use });
   const indexQueries = new IndexQueries(scope, {
     engine: plain,
     ring: membership.indexRing,
     bucketNames,
     switches,
     self,
-    catchUp,
+    search,
   });
   const keysOf = (one: Engine) => ({ ...openKeys(one, { files }), self, storeSides: storeSidesForMove });
   const awaitDeleted = await startRepairs(scope, { engine, store, keys: keysOf(engine), self });

@@ -86,6 +86,7 @@ export default {
       '„{ $name }“ bleibt ein Name des Auswahlwerts „{ $choice }“, weil ältere Zeilen ihn noch enthalten können. Wählen Sie einen anderen Namen.',
     choiceNameStored:
       '„{ $key }“ hat schon den Wert „{ $name }“. Ändern Sie zuerst diesen Wert, oder wählen Sie einen anderen Namen.',
+    stillIndexing: 'Ringleaf erstellt noch den Suchindex. Versuchen Sie es gleich noch einmal.',
     moveToItself: 'Der alte und der neue Name sind gleich.',
     moveIntoItself: 'Ein Ordner lässt sich nicht in sich selbst verschieben.',
     folderEmpty: 'Dieser Ordner ist leer.',

@@ -78,6 +78,7 @@ export const t = translator('memberErrors', {
   formerChoiceName:
     '“{ $name }” is a former name of “{ $choice }”, and older rows may still use it. Choose another name.',
   choiceNameStored: '“{ $key }” already has the value “{ $name }”. Change that value first or choose another name.',
+  stillIndexing: 'Ringleaf is still indexing. Try again in a moment.',
   moveToItself: 'The new name is the same as the current name.',
   moveIntoItself: 'A folder can’t be moved into itself.',
   folderEmpty: 'This folder is empty.',

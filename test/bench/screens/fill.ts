@@ -50,7 +50,8 @@ export async function fill(member: Asked, rows: number): Promise<void> {
 
 export async function untilIndexed(member: Asked): Promise<void> {
   for (let seconds = 0; seconds < INDEX_SECONDS_MAX; seconds += 1) {
-    if ((await send(member, 'GET', 'search?q=matchesnothing')).json().complete === true) return;
+    // The first search of a large store fails while it builds the index.
+    if ((await member.ask('GET', '/v1/search?q=matchesnothing')).json().complete === true) return;
     await sleep(1_000);
   }
   throw new Error('The search index did not catch up.');
