@@ -16,11 +16,12 @@ export interface Probe {
 
 const names = (text: string): readonly string[] => text.trim().split(/\s+/);
 
-/** These report the device's own settings, files and jobs. */
+/** These report the device's own settings, partitions, files and jobs. */
 export const ABOUT_THIS_DEVICE = names(`
-  activity awaitFileImport awaitFolderExport awaitJob awaitTeamCopy backups dataEncryption doctor door edits exportKept
-  fileImports folderExports health invites job jobs keptChanges listBackups localCopies localFile machine metrics
-  mirrors neighbours openApi phones phoneTls readiness readInvite relay status teamAccess teamCopies teams tokens`);
+  activity awaitFileImport awaitFolderExport awaitJob awaitTeamCopy backups bucketPlacement dataEncryption doctor door
+  edits exportKept fileImports folderExports health invites job jobs keptChanges listBackups localCopies localFile
+  machine metrics mirrors neighbours openApi phones phoneTls readiness readInvite relay status teamAccess teamCopies
+  teams tokens`);
 
 /** These report the devices and their activity as this one sees them, so they differ between the compared teams. */
 export const ABOUT_THE_DEVICES = names('emptying keepers members merging recovery ring');
@@ -76,7 +77,6 @@ export function probesOf(sample: Sample): Readonly<Record<string, readonly Probe
     buckets: [{ path: '/v1/buckets', shows: /solo/ }],
     teamId: [{ path: '/v1/team-id', shows: /"teamId":"\w/ }],
     getBucket: [{ path: '/v1/buckets/folder', shows: /"n":"all"/ }],
-    bucketPlacement: [{ path: '/v1/buckets/folder/placement', shows: /"owned":\[\d/ }],
     teamTitle: [{ path: '/v1/team/title', shows: /Joinery/ }],
     folderTitle: [{ path: `${STOCK}/title`, shows: /Tools/ }],
     folderTitles: [{ path: '/v1/folder-titles', shows: /Tools/ }],
