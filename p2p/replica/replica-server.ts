@@ -221,7 +221,10 @@ export class ReplicaServer {
       else if (replica.tryLock(ref)) keys.push({ ref, bytes, object });
       else writeAlone({ ref, bytes, object });
     }
-    for (const { object } of keys) this.#kernel.clock.observe(latestStamp(object.siblings));
+    for (const { ref, object } of keys) {
+      this.#kernel.clock.observe(latestStamp(object.siblings));
+      replica.transits.record(ref, object.context, 'received');
+    }
     replica.writeGroup({
       keys,
       mayWrite: () => !this.#fencing.epoch.isBefore(readEpoch),
