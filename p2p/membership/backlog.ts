@@ -80,6 +80,8 @@ export class Backlog {
    */
   waitMs(sentMs: number, order: 'ahead' | 'behind' = 'behind'): number {
     const { now, config } = this.#kernel;
+    // An unheard burst must not count again once its peers answer a later probe.
+    this.#dropDue();
     const last = this.#bursts.findLastIndex((one) => (order === 'ahead' ? one.sentMs < sentMs : one.sentMs <= sentMs));
     if (last < 0) return 0;
     const leftMs = (this.#dueTimes()[last] ?? now.nowMs) - now.nowMs;
@@ -123,7 +125,9 @@ export class Backlog {
       const atProvenRateMs = rate === 0 ? Infinity : answeredMs + (RATE_TOLERANCE * bytes) / rate;
       // Replies come a frame at a time, and later bursts share the link, so the next may take as long again.
       const gapMs = Math.min(answeredMs - sentMs, bytes > 0 ? Infinity : TRAILING_MS_MAX);
-      dueMs = Math.max(dueMs, Math.min(atLowestRateMs, atProvenRateMs) + gapMs);
+      // A request that its write has given up on never ends here, and no write runs longer than this.
+      const givenUpMs = sentMs + this.#kernel.config.requestTimeoutMaxMs;
+      dueMs = Math.max(dueMs, Math.min(givenUpMs, Math.min(atLowestRateMs, atProvenRateMs) + gapMs));
       return dueMs;
     });
   }

@@ -111,7 +111,8 @@ export class PutRouter {
     const suspects = isSloppy ? [] : primaries.filter((member) => this.#team.liveness(member) === 'suspect');
     const [next, ...others] = [...this.#team.slowPeers.last(alive, (member) => member), ...suspects];
     if (next === undefined) {
-      if (isSloppy) this.#puts.coordinate({ ...request, timeoutMs: leftMs });
+      const forwardingMs = this.#kernel.now.nowMs - startedMs;
+      if (isSloppy) this.#puts.coordinate({ ...request, timeoutMs: leftMs, forwardingMs });
       else this.#retryOrRefuse(forwarding);
       return;
     }

@@ -32,6 +32,8 @@ export interface PutRequest {
   readonly timeoutMs: number;
   /** The client chose no timeout, so a large value may take longer (`large-writes.ts`). */
   readonly hasDefaultTimeout?: boolean;
+  /** The time already spent on forwarding the write. It counts towards the wait in `queued-writes.ts`. */
+  readonly forwardingMs?: number;
   readonly writeId: string;
   readonly writtenBy: MemberId;
   readonly imported: Imported | undefined;

@@ -26,6 +26,7 @@ export function addToBacklog(
 /** Returns how much longer a write that has timed out may wait for the backlog. A client's own timeout is kept. */
 export function backlogExtensionMs(kernel: Kernel, team: TeamState, { request, startedMs, sentMs }: SentWrite): number {
   if (sentMs === undefined || request.hasDefaultTimeout !== true) return 0;
-  const leftMs = startedMs + Math.min(EXTENDED_TIMEOUT_MS, kernel.config.requestTimeoutMaxMs) - kernel.now.nowMs;
+  const spentMs = kernel.now.nowMs - startedMs + (request.forwardingMs ?? 0);
+  const leftMs = Math.min(EXTENDED_TIMEOUT_MS, kernel.config.requestTimeoutMaxMs) - spentMs;
   return Math.max(0, Math.min(team.backlog.waitMs(sentMs), Math.floor(leftMs)));
 }

@@ -37,6 +37,14 @@ function countCrossings(team: LargeTeam): ReadonlyMap<string, number> {
   return crossings;
 }
 
+/** Ada's writes get no reply, as if the peers' disks hung, until the returned function is called. Probes still do. */
+function loseWrites(team: LargeTeam): () => void {
+  const { kernel } = team.core('ada');
+  const send = kernel.send.bind(kernel);
+  kernel.send = (to, lane, message) => (CARRIERS.has(message.kind) ? undefined : send(to, lane, message));
+  return () => void (kernel.send = send);
+}
+
 /** Saves single keys of both kinds while the batch runs: those that ada coordinates, and those that she forwards. */
 function saveBeside(team: LargeTeam, how: Partial<Put>): readonly (Outcome | undefined)[] {
   const outcomes: (Outcome | undefined)[] = [];
@@ -105,4 +113,45 @@ test('SC-207 a batch that no peer answers fails at its usual timeout', () => {
   const outcomes = team.batch('ada', puts(team.newKeys(200), { value: new Uint8Array(4_000) }));
   assert.deepEqual(new Set(outcomes.map(shown)), new Set(['unreachable']));
   assert.ok(team.queue.nowMs - startedMs < DEFAULT_CONFIG.requestTimeoutMs + DEFAULT_CONFIG.hedgeAfterMs);
+});
+
+// @tier ci, portable
+test('SC-207 a batch that no peer has answered delays no suspicion once the peers are back', () => {
+  const team = new LargeTeam(3, OPTIONS);
+  const heal = loseWrites(team);
+  for (const name of ['ben', 'cleo']) team.member(name).freeze();
+  team.batch('ada', puts(team.newKeys(200), { value: new Uint8Array(4_000) }));
+  for (const name of ['ben', 'cleo']) team.member(name).thaw(false);
+  heal();
+  const liveness = (): string => team.core('ada').team.liveness('ben');
+  team.until('ben is alive', () => liveness() === 'alive');
+  team.member('ben').freeze();
+  team.until('ben is suspected', () => liveness() === 'suspect', DEFAULT_CONFIG.suspectAfterMs + 2_000);
+});
+
+// @tier ci, portable
+test('SC-205 writes that are never answered leave no backlog beyond the longest timeout', () => {
+  const team = new LargeTeam(3, OPTIONS);
+  loseWrites(team);
+  team.batch('ada', puts(team.newKeys(32), { value: new Uint8Array(120_000), timeoutMs: 1_000 }));
+  team.run(requestTimeoutMaxMs);
+  const { kernel, team: state } = team.core('ada');
+  assert.equal(state.backlog.waitMs(kernel.now.nowMs), 0);
+});
+
+// @tier ci, portable
+test('SC-205 a write that is forwarded and then coordinated here waits for the backlog only once', () => {
+  const team = new LargeTeam(5, OPTIONS);
+  loseWrites(team);
+  const value = new Uint8Array(120_000);
+  const commands = puts(
+    team.newKeys(32, (owners) => owners.includes('ada')),
+    { value },
+  );
+  team.member('ada').execute({ kind: 'batch', commands }, () => undefined);
+  team.run(100);
+  const startedMs = team.queue.nowMs;
+  const [put] = puts(team.forwardedKeys(1), { sloppy: true });
+  assert.equal(team.ask('ada', put ?? assert.fail())?.kind, 'unreachable');
+  assert.ok(team.queue.nowMs - startedMs <= 30_000 + DEFAULT_CONFIG.requestTimeoutMs);
 });
