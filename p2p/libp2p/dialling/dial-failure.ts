@@ -41,7 +41,7 @@ const BY_NAME: Readonly<Record<string, DialOutcome>> = {
 };
 
 /** Noise's message when the key does not match the peer id. */
-const OTHER_PEER = /identity key .* does not match expected/i;
+const OTHER_PEER = /peer id .* does not match expected/i;
 
 /** Outcomes by priority. When several addresses fail, the first match is reported. */
 const PRIORITY: readonly DialOutcome[] = [
