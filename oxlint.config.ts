@@ -78,6 +78,7 @@ const REAL_TIME = [
   'main/exchange/mirror/node-disk.ts',
   // They watch a worker thread, or run in one.
   'main/base/runtime/thread.ts',
+  'main/data/search/index-thread.ts',
   'main/exchange/imports/read-worker.ts',
   // They keep the process alive, end it, or measure its heap and event loop.
   'main/server/member/{heap,start,utility}.ts',

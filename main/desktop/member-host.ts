@@ -18,13 +18,19 @@ export interface MemberEvents {
   readonly onExit: (code: number | null) => void;
 }
 
+interface ClientInfo {
+  readonly team: string | undefined;
+  /** False for the app's own connection, which lasts as long as the member. */
+  readonly isWindow: boolean;
+}
+
 /** One run of the member process. `Port` is the runtime's MessagePort type. */
 export interface MemberProcess<Port> {
   readonly askToStop: () => void;
   readonly setAsleep: (isAsleep: boolean) => void;
   readonly setHidden: (isHidden: boolean) => void;
   readonly kill: () => void;
-  readonly addClient: (port: Port, team?: string) => void;
+  readonly addClient: (port: Port, client: ClientInfo) => void;
   readonly unlock: (passphrase: string | null) => void;
   readonly answer: (answer: KeychainResponse) => void;
 }
@@ -97,9 +103,9 @@ export class MemberHost<Port> {
   }
 
   /** Passes a client's port to the member. Returns `false` if the member is not serving; retry after `onReady`. */
-  addClient(port: Port, team?: string): boolean {
+  addClient(port: Port, client: ClientInfo): boolean {
     if (!this.serving || this.#process === null) return false;
-    this.#process.addClient(port, team);
+    this.#process.addClient(port, client);
     return true;
   }
 

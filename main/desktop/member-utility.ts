@@ -58,7 +58,7 @@ export function spawnMember(entry: MemberEntry, events: MemberEvents): UtilityMe
     kill: () => {
       if (running) forceKill(child.pid);
     },
-    addClient: (port, team) => child.postMessage({ type: 'client', team }, [port]),
+    addClient: (port, client) => child.postMessage({ type: 'client', ...client }, [port]),
     setHidden: (isHidden) => post({ type: isHidden ? 'hidden' : 'shown' }),
     setAsleep: (isAsleep) => post({ type: isAsleep ? 'suspend' : 'resume' }),
     unlock: (passphrase) => post({ type: 'unlock', passphrase }),

@@ -13,6 +13,7 @@ const BENCHMARKS = new Map<string, readonly [script: string, subject: string]>([
   ['faults', ['faults.ts', 'a frozen and a killed member, and catching up, beside CouchDB and etcd']],
   ['client-waits', ['client-waits.ts', "a client whose member freezes, and a command's time in a checkout"]],
   ['idle', ['idle.ts', 'an idle team, beside Syncthing']],
+  ['memory', ['memory.ts', "a member's memory after puts, and after a rest"]],
   ['sustained', ['sustained.ts', 'a minute of puts, and gets beyond the caches, beside etcd']],
   ['scale-out', ['scale-out.ts', 'the cost of a key among 3, 8 and 12 members, beside CouchDB']],
   ['busy-ring', ['busy-ring.ts', 'saves beside batches, and a frozen member, among eight']],

@@ -240,7 +240,7 @@ function zipf(count: number, random: SeededRandom): () => number {
   };
 }
 
-function randomTexts(random: SeededRandom): () => Buffer {
+export function randomTexts(random: SeededRandom): () => Buffer {
   const letter = (): string => random.between(10, 35).toString(36);
   const word = (): string => Array.from({ length: random.between(3, 10) }, letter).join('');
   const vocabulary = Array.from({ length: VOCABULARY_WORDS }, word);

@@ -11,7 +11,7 @@ import { isJsonType } from '../../shared/type-essence.ts';
 import { parseJson } from '../../base/formats/parse.ts';
 import type { Share } from '../index-queries/question.ts';
 import type { Sql } from './link-tables.ts';
-import type { DatedRecord, DatedRow, DateQuery, SinceQuery } from './protocol.ts';
+import type { DatedRecord, DatedRow, DateQuery, DateWatch, SinceQuery } from './protocol.ts';
 import type { Decoded } from './texts.ts';
 import { groupBy } from '../../shared/group-by.ts';
 import { dayPart, ISO_DATE, timePart } from '../../shared/time-of-day.ts';
@@ -29,10 +29,8 @@ const SHORT_CHARS_MAX = 1_024;
 type Pairs = readonly (readonly [field: string, value: unknown])[];
 
 export class DateTables {
+  watch: DateWatch = { fields: new Map(), isChanged: false };
   readonly #sql: Sql;
-  /** By bucket and date field, the other fields that this member's latest query asked for. */
-  readonly #watched = new Map<string, Map<string, readonly string[]>>();
-  #isChanged = false;
 
   constructor(sql: Sql) {
     this.#sql = sql;
@@ -58,16 +56,16 @@ export class DateTables {
 
   /** Compares a key's rows with its new values in the watched fields. Call it before `forget`. */
   noteChange(bucket: string, id: number | undefined, values: readonly Decoded[]): void {
-    const watched = this.#watched.get(bucket);
-    if (watched === undefined || this.#isChanged) return;
+    const watched = this.watch.fields.get(bucket);
+    if (watched === undefined || this.watch.isChanged) return;
     const rows = this.#sql.all<{ readonly json: string }>('SELECT json FROM dated WHERE id = ?', id ?? null);
     const before = rows.map(({ json }) => JSON.parse(json) as Pairs);
-    this.#isChanged = watchedIn(before, watched) !== watchedIn(values.map(shortValuesOf), watched);
+    this.watch.isChanged = watchedIn(before, watched) !== watchedIn(values.map(shortValuesOf), watched);
   }
 
   takeChange(): boolean {
-    const isChanged = this.#isChanged;
-    this.#isChanged = false;
+    const { isChanged } = this.watch;
+    this.watch.isChanged = false;
     return isChanged;
   }
 
@@ -88,10 +86,10 @@ export class DateTables {
   }
 
   find({ bucket, field, until, fields, unless, except }: DateQuery, share?: Share): readonly DatedRow[] {
-    const watched = this.#watched.get(bucket) ?? new Map<string, readonly string[]>();
+    const watched = this.watch.fields.get(bucket) ?? new Map<string, readonly string[]>();
     // Another member may ask with another version of the schema.
     if (share?.withOthers !== false)
-      this.#watched.set(bucket, watched.set(field, unless === undefined ? fields : [...fields, unless.field]));
+      this.watch.fields.set(bucket, watched.set(field, unless === undefined ? fields : [...fields, unless.field]));
     // The JSON of the pair up to the day. Quotes inside a text are escaped, so only a whole pair matches.
     const omitted = unless === undefined ? null : JSON.stringify([unless.field, unless.prefix]).slice(0, -2);
     const rows = this.#sql.allIn<{ readonly key: string; readonly day: string; readonly json: string }>(

@@ -82,7 +82,8 @@ interface KeyRow extends KeyName {
 
 export function openIndex(file: string, connect = (): Database => new sqlite.Database(file)): IndexCalls {
   const filter = new ShareFilter(leafPositionOf(1, 0) * SLOTS_PER_LEAF);
-  let database = filter.addTo(open(file, connect));
+  const opened = open(file, connect);
+  let database = filter.addTo(opened.database);
   const statements = new Map<string, Statement>();
   const prepare = (sql: string): Statement => {
     const statement = statements.get(sql) ?? database.prepare(sql);
@@ -262,7 +263,7 @@ export function openIndex(file: string, connect = (): Database => new sqlite.Dat
         // Opening replaces a damaged file by an empty one.
         sums.forget();
         vocabulary.forget();
-        database = filter.addTo(open(file, connect));
+        database = filter.addTo(open(file, connect).database);
       }
     } finally {
       rmSync(dirname(copy), { recursive: true, force: true });
@@ -332,6 +333,14 @@ export function openIndex(file: string, connect = (): Database => new sqlite.Dat
         const values = texts.valuesOf(one);
         return findIn(one.key, values, words) ?? (loose && findLooselyIn(one.key, values, loose));
       }),
+    suspend() {
+      save();
+      return dates.watch;
+    },
+    resume(watch) {
+      dates.watch = { ...watch, isChanged: watch.isChanged || opened.isNew };
+      return !opened.isNew;
+    },
     close() {
       try {
         save();
@@ -346,7 +355,7 @@ export function openIndex(file: string, connect = (): Database => new sqlite.Dat
  * Opens or recreates the index. The write-ahead log makes it crash-safe, so no integrity check is needed after a kill
  * or a power failure.
  */
-function open(file: string, connect: () => Database): Database {
+function open(file: string, connect: () => Database): { readonly database: Database; readonly isNew: boolean } {
   const dir = dirname(file);
   mkdirSync(dir, { recursive: true });
   // These indexes belong to a team that this device has left.
@@ -363,7 +372,7 @@ function open(file: string, connect: () => Database): Database {
       (!existsSync(`${file}${DOUBTED}`) || pragma(database, 'quick_check') === 'ok')
     ) {
       rmSync(`${file}${DOUBTED}`, { force: true });
-      return database;
+      return { database, isNew: false };
     }
   } catch {
     // The file is broken or has another key, and is recreated below.
@@ -373,7 +382,7 @@ function open(file: string, connect: () => Database): Database {
   const fresh = connect();
   configure(fresh);
   fresh.exec(TABLES);
-  return fresh;
+  return { database: fresh, isNew: true };
 }
 
 function configure(database: Database): void {

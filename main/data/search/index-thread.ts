@@ -1,9 +1,12 @@
 /** The member's proxy for the index. Each call is a message to the worker thread. */
+import { systemClock } from '../../base/runtime/clock.ts';
+import { openWindows } from '../../base/runtime/open-windows.ts';
 import { openThread, threadScript } from '../../base/runtime/thread.ts';
 import { packDocuments } from './packed-documents.ts';
 import { INDEX_DAMAGED, type IndexCalls, type IndexInit } from './protocol.ts';
+import { RestingThread } from './resting-thread.ts';
 
-type Op = Exclude<keyof IndexCalls, 'addPacked'>;
+type Op = Exclude<keyof IndexCalls, 'addPacked' | 'suspend' | 'resume'>;
 
 export type Index = { readonly [O in Op]: (...args: Parameters<IndexCalls[O]>) => Promise<ReturnType<IndexCalls[O]>> };
 
@@ -14,7 +17,12 @@ const HEAP = { youngMib: 6, heapMib: 512 };
 
 /** After a crash of the thread, the next call opens the file again. */
 export function startIndex(workerData: IndexInit, onDamage: () => void): Index {
-  const thread = openThread<IndexCalls>(SCRIPT, { ...HEAP, workerData });
+  const thread = new RestingThread({
+    open: () => openThread<IndexCalls>(SCRIPT, { ...HEAP, workerData }),
+    clock: systemClock,
+    windows: openWindows,
+    onLoss: onDamage,
+  });
   const fail = (error: unknown): never => {
     if (error instanceof Error && error.message === INDEX_DAMAGED) onDamage();
     throw error;
@@ -62,6 +70,6 @@ export function startIndex(workerData: IndexInit, onDamage: () => void): Index {
     dated: ask('dated'),
     datedSince: ask('datedSince'),
     takeDatedChange: ask('takeDatedChange'),
-    close: () => thread.call('close', []).finally(() => thread.close()),
+    close: () => thread.close(),
   };
 }

@@ -113,6 +113,13 @@ export interface ChangedQuery<Cursor = RowCursor> {
   readonly limit: number;
 }
 
+/** What `takeDatedChange` depends on. */
+export interface DateWatch {
+  /** By bucket and date field, the other fields that this member's latest query asked for. */
+  readonly fields: Map<string, Map<string, readonly string[]>>;
+  isChanged: boolean;
+}
+
 export interface DateQuery {
   readonly bucket: string;
   readonly field: string;
@@ -292,6 +299,10 @@ export interface IndexCalls extends LinkIndexCalls {
     sought: Sought,
     documents: readonly (KeyName & { readonly values: readonly Value[] })[],
   ) => readonly (Found | undefined)[];
+  /** Saves, and returns the state that the file lacks. */
+  readonly suspend: () => DateWatch;
+  /** Continues from a closed index's state. @returns false if its file was missing or damaged. */
+  readonly resume: (watch: DateWatch) => boolean;
   readonly close: () => void;
 }
 

@@ -18,6 +18,7 @@ export const RUNS: readonly Run[] = [
   { name: 'faults', kind: 'long', minutes: 18, command: 'bench faults' },
   { name: 'client-waits', kind: 'short', minutes: 1, command: 'bench client-waits' },
   { name: 'idle', kind: 'long', minutes: 5, command: 'bench idle' },
+  { name: 'memory', kind: 'long', minutes: 2.5, command: 'bench memory' },
   { name: 'sustained', kind: 'long', minutes: 17, command: 'bench sustained', tables: ['sustained', 'uncached'] },
   { name: 'scale-out', kind: 'long', minutes: 11, command: 'bench scale-out' },
   {

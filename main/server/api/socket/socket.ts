@@ -4,6 +4,7 @@ import type { Duplex } from 'node:stream';
 import { WebSocketServer, type WebSocket } from 'ws';
 import { errorBody, statusOf } from '../../../contract/api-error.ts';
 import { parseTarget } from '../http/exchange.ts';
+import { openWindows } from '../../../base/runtime/open-windows.ts';
 import { openSession, type SessionDispatch } from './frames.ts';
 
 export interface SocketEndpoint {
@@ -97,6 +98,7 @@ export function createSocketEndpoint({ admit, callBytesMax, onUnexpected }: Sock
       onUnexpected,
     );
     served.add(client);
+    openWindows.track(client);
     answered.add(client);
     client.on('pong', () => answered.add(client));
     wire.onText((text) => {
