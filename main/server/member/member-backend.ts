@@ -78,6 +78,7 @@ export interface BackendInit extends Omit<LifecycleInit, 'backups' | 'trace' | '
 }
 
 export interface MemberBackend extends Backend {
+  readonly memberId: string;
   readonly scope: Scope;
   readonly attendance: Attendance;
   readonly isConverting: boolean;
