@@ -97,7 +97,10 @@ export async function startRingleaf(
     async connectTyped(hasSearch) {
       const source = pathToFileURL(join(checkout, 'dist/client/index.js'));
       const library = (await import(source.href)) as { connect: typeof connect };
-      const opened = await Promise.all(members.map(({ url, token }) => library.connect({ url, token })));
+      const all = members.map(({ url, token }) => ({ url, token }));
+      const opened = await Promise.all(
+        all.map((_, own) => library.connect({ members: [...all.slice(own), ...all.slice(0, own)] })),
+      );
       clients.push(...opened);
       return typedClient(opened, await bucketsOf(hasSearch), contentType);
     },

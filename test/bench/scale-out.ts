@@ -54,11 +54,15 @@ const sizes = [...new Set(options.sizes.split(',').map((size) => teamSize('sizes
 const roundsMin = positive('rounds', options.rounds);
 const warmUpMsPerMember = (positive('warm-up', options['warm-up']) * 1_000) / MEMBERS;
 const workload = ringWorkload(positive('scale', options.scale));
+/** The load of single requests grows with the team, as it does when each device runs a program. */
+const ringLines = workload.lines.map((line) =>
+  line.needs === 'batches' ? line : { ...line, title: `${line.title} at each member`, isPerMember: true },
+);
 /** The lines with a member off come last, because that member does not return. */
 const lines = chosen<RingLine>(
   [
-    ...workload.lines.map((line) => ({ ...line, isOneOff: false })),
-    ...workload.lines.map((line) => ({
+    ...ringLines.map((line) => ({ ...line, isOneOff: false })),
+    ...ringLines.map((line) => ({
       ...line,
       name: `${line.name}-off`,
       title: `${line.title}, one member off`,

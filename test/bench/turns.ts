@@ -75,17 +75,16 @@ export async function runLine(
 ): Promise<Round[]> {
   const taking = contenders.filter(({ client }) => supports(client, line));
   if (taking.length === 0) return [];
-  const warmUp = async (contender: Contender, factor: number, requestsMin = 0): Promise<void> => {
+  const warmUp = async (contender: Contender, factor: number, memberRequestsMin = 0): Promise<void> => {
+    const { warmUpMs, pids } = contender.system;
     const clients = taking.filter(({ system }) => system === contender.system).length;
-    const ms = ((contender.system.warmUpMs ?? WARM_UP_MS) * factor) / clients;
+    const ms = ((warmUpMs ?? WARM_UP_MS) * factor) / clients;
+    const requestsMin = warmUpMs === undefined ? 0 : (line.warmUpRequests ?? memberRequestsMin) * pids.length;
     const route = { position: contenders.indexOf(contender), firstMember: 0 };
     await runTurn(contender, line, requestsFor(line, ms, requestsMin), route);
   };
-  for (const contender of taking) {
-    const { warmUpMs, pids } = contender.system;
-    // However long a request takes, each member that optimizes its code coordinates one.
-    await warmUp(contender, line.inFlight === 1 ? LONE_WARM_UP_FACTOR : 1, warmUpMs === undefined ? 0 : pids.length);
-  }
+  // However long a request takes, each member that optimizes its code coordinates one.
+  for (const contender of taking) await warmUp(contender, line.inFlight === 1 ? LONE_WARM_UP_FACTOR : 1, 1);
   const startMs = performance.now();
   const rounds: Round[] = [];
   const nextRoundFits = (): boolean => (performance.now() - startMs) * (1 + 1 / rounds.length) < seconds * 1_000;
@@ -136,17 +135,20 @@ export async function runTurn(
   const latenciesMs: number[] = [];
   const prefix = prefixOf(position);
   let sent = 0;
-  const lane = async (): Promise<void> => {
+  const lanes = line.isPerMember === true ? line.inFlight * spread : line.inFlight;
+  const lane = async (index: number): Promise<void> => {
     for (const request of requests) {
       const sentMs = performance.now();
-      await request(client, (firstMember + (sent++ % spread)) % system.pids.length, prefix);
+      const offset = (line.isPerMember === true ? index : sent) % spread;
+      sent += 1;
+      await request(client, (firstMember + offset) % system.pids.length, prefix);
       latenciesMs.push(performance.now() - sentMs);
     }
   };
   const microsOfEach = (): number[] => system.pids.map((pid) => cpuMicros([pid]));
   const countsBefore = await system.counts?.();
   const [before, ownBefore, startMs] = [microsOfEach(), ownCpuMicros(), performance.now()];
-  await Promise.all(Array.from({ length: line.inFlight }, lane));
+  await Promise.all(Array.from({ length: lanes }, (_, index) => lane(index)));
   const seconds = (performance.now() - startMs) / 1_000;
   const clientMicros = ownCpuMicros() - ownBefore;
   await settle(system, line);

@@ -12,6 +12,8 @@ type UpdateStyle = 'readFirst' | 'blind';
 
 export interface Traffic {
   readonly inFlight: number;
+  /** Each member has `inFlight` requests of its own. Otherwise the team shares them, in rotation. */
+  readonly isPerMember?: boolean;
   readonly keysPerRequest: number;
   readonly writes: boolean;
 }
@@ -24,8 +26,10 @@ export interface Line extends Traffic {
   readonly needs?: 'batches' | UpdateStyle;
   /** Writes the keys that only this line uses. */
   readonly preload?: readonly Line[];
+  /** The least number of requests for each member in every warm-up of a system that optimizes its code. */
+  readonly warmUpRequests?: number;
   readonly nextTurn: () => readonly Request[];
-  /** Replaces `nextTurn` in measured turns, and has equally many requests for each member. */
+  /** Replaces `nextTurn` in measured turns, and its length is a multiple of the number of members. */
   readonly nextTurnAmong?: (members: number) => readonly Request[];
 }
 
@@ -55,6 +59,8 @@ const ALIKE_DRAWS = 3_000;
 export const BATCH_KEYS = 64;
 /** The keys of two clients fit into a member's cache. */
 const RING_KEYS = 3_000;
+/** Single requests for each member. A turn has many times those in flight, so that its start and end weigh little. */
+const RING_REQUESTS = { put: { warmUp: 3_000, turn: 1_280 }, get: { warmUp: 15_000, turn: 3_840 } };
 /** The keys in a batch, and the least numbers of batches in a turn. */
 const RING_BATCHES = [
   { keys: 250, puts: 6, gets: 24 },
@@ -159,9 +165,21 @@ export function ringWorkload(scale: number): Workloads {
   const nextValue = (): Buffer => randomBytes(VALUE_BYTES);
   const put = (): Request => writeOf('put', newKey(), nextValue());
   const get = (): Request => getOf(existingKey());
-  const turns = (requests: number, next: () => Request): Pick<Line, 'nextTurn' | 'nextTurnAmong'> => ({
+  const turns = (
+    requests: (members: number) => number,
+    next: () => Request,
+  ): Pick<Line, 'nextTurn' | 'nextTurnAmong'> => ({
     nextTurn: () => [next()],
-    nextTurnAmong: (members) => Array.from({ length: Math.ceil((requests * scale) / members) * members }, next),
+    nextTurnAmong: (members) =>
+      Array.from({ length: Math.ceil((requests(members) * scale) / members) * members }, next),
+  });
+  const singleLine = (verb: 'put' | 'get', next: () => Request): Line => ({
+    name: `${verb}64`,
+    title: `${verb}, 64 in flight`,
+    ...CONCURRENT,
+    writes: verb === 'put',
+    warmUpRequests: Math.ceil(RING_REQUESTS[verb].warmUp * scale),
+    ...turns((members) => RING_REQUESTS[verb].turn * members, next),
   });
   const batchLines = RING_BATCHES.flatMap(({ keys, puts, gets }): Line[] => {
     const lineOf = (verb: 'put' | 'get', batches: number, next: () => Request): Line => ({
@@ -171,7 +189,7 @@ export function ringWorkload(scale: number): Workloads {
       keysPerRequest: keys,
       needs: 'batches',
       writes: verb === 'put',
-      ...turns(batches, next),
+      ...turns(() => batches, next),
     });
     return [
       lineOf('put', puts, () => putBatchOf(Array.from({ length: keys }, newKey), nextValue)),
@@ -186,11 +204,7 @@ export function ringWorkload(scale: number): Workloads {
       { name: 'load', title: 'load', ...CONCURRENT, writes: true, nextTurn: load },
       { name: 'verify', title: 'verify', ...CONCURRENT, writes: false, nextTurn: forEachKey(getOf) },
     ],
-    lines: [
-      { name: 'put64', title: 'put, 64 in flight', ...CONCURRENT, writes: true, ...turns(1_000, put) },
-      { name: 'get64', title: 'get, 64 in flight', ...CONCURRENT, writes: false, ...turns(GETS_PER_TURN, get) },
-      ...batchLines,
-    ],
+    lines: [singleLine('put', put), singleLine('get', get), ...batchLines],
   };
 }
 

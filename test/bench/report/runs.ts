@@ -20,7 +20,7 @@ export const RUNS: readonly Run[] = [
   { name: 'idle', kind: 'long', minutes: 5, command: 'bench idle' },
   { name: 'memory', kind: 'long', minutes: 2.5, command: 'bench memory' },
   { name: 'sustained', kind: 'long', minutes: 17, command: 'bench sustained', tables: ['sustained', 'uncached'] },
-  { name: 'scale-out', kind: 'long', minutes: 11, command: 'bench scale-out' },
+  { name: 'scale-out', kind: 'long', minutes: 25, command: 'bench scale-out' },
   {
     name: 'laptop',
     kind: 'long',

@@ -6,7 +6,7 @@ const REQUESTS = Object.entries({ put: 'writes', get: 'reads' });
 
 export function summaryOf(peers: readonly Cells[], scaleOut: readonly Cells[], faults: readonly Cells[]): Cells[] {
   const rowsOf = (table: readonly Cells[], request: string, system: string): readonly Cells[] =>
-    table.filter(([title, through]) => title === `${request}, 64 in flight` && through === system);
+    table.filter(([title = '', through]) => title.startsWith(`${request}, 64 in flight`) && through === system);
   const three = REQUESTS.map(([request, name]) => [
     `3 devices: ${name} a second`,
     ...SYSTEMS.map((system) => medianOf(rowsOf(peers, request, system)[0]?.[2])),
