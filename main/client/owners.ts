@@ -6,7 +6,7 @@
  * owner, so that concurrent calls form few and large requests.
  */
 import { partitionOfKey } from '../../p2p/ring/position.ts';
-import { systemClock } from '../base/runtime/clock.ts';
+import { backoff, systemClock } from '../base/runtime/clock.ts';
 import type { BucketPlacement } from '../contract/index.ts';
 import type { Connection } from './connection.ts';
 import type { Locate } from './endpoint.ts';
@@ -18,8 +18,10 @@ import type { BucketSettings, WriteOptions } from './types.ts';
 const KEYS_BEFORE_PLACEMENT = 32;
 /** The client forgets all placements when it has used this many buckets. */
 const BUCKETS_MAX = 1_000;
-/** How long the client avoids a member that has failed, was slow, or gave no placement. */
-const AVOID_MS = 10_000;
+/** How long the client avoids an owner that has failed or was slow. The time doubles if that soon happens again. */
+const AVOID = { firstMs: 1_000, maxMs: 10_000 };
+/** The pause before a member that gave no placement is asked again. */
+const ASK_AGAIN_MS = 10_000;
 /** How long the client waits for a bucket's new settings to reach a member. */
 const SPREAD_MS = 1_000;
 /** An owner is slow if a call takes this many times as long as at the member in use, plus `SLOW_MARGIN_MS`. */
@@ -39,6 +41,8 @@ export interface Owner {
   readonly locate: Locate;
   route?: Route;
   avoidedUntilMs: number;
+  /** How often in a row the owner was avoided. */
+  strikes: number;
 }
 
 /** Calls of one kind have comparable latencies. */
@@ -67,7 +71,7 @@ export class Owners {
 
   constructor(primary: Connection) {
     this.#primary = primary;
-    this.#owners = new Map(primary.members.map((locate) => [locate, { locate, avoidedUntilMs: -Infinity }]));
+    this.#owners = new Map(primary.members.map((locate) => [locate, { locate, avoidedUntilMs: -Infinity, strikes: 0 }]));
     primary.onPlacement = (...answer) => this.#compareVersion(...answer);
   }
 
@@ -145,8 +149,10 @@ export class Owners {
   /** The owner gets no call until it has given its placement again. */
   avoid(owner: Owner): void {
     const nowMs = systemClock.nowMs();
-    if (owner.avoidedUntilMs <= nowMs) for (const { shares } of this.#buckets.values()) shares.delete(owner);
-    owner.avoidedUntilMs = nowMs + AVOID_MS;
+    if (nowMs < owner.avoidedUntilMs) return;
+    for (const { shares } of this.#buckets.values()) shares.delete(owner);
+    owner.strikes = nowMs - owner.avoidedUntilMs < AVOID.maxMs ? owner.strikes + 1 : 1;
+    owner.avoidedUntilMs = nowMs + backoff(AVOID, owner.strikes);
   }
 
   /** The bucket's calls go to the member in use until the placements have been fetched again. */
@@ -189,7 +195,7 @@ export class Owners {
     } catch {
       // The member is unreachable or older than 0.11, or its token does not cover the bucket.
     }
-    share.retryMs = systemClock.nowMs() + AVOID_MS;
+    share.retryMs = systemClock.nowMs() + ASK_AGAIN_MS;
   }
 
   #routeTo(owner: Owner): Route {
