@@ -9,6 +9,10 @@ import { COMMENTS_BUCKET } from '../../main/base/formats/internal-buckets.ts';
 import { readMarkKey, setFlagKey } from '../../main/data/comments/read-marks.ts';
 import { repairDeadLinks } from '../../main/data/folder-moves/dead-links.ts';
 import { openKeys } from '../../main/base/engine/keys.ts';
+import { UndoJournal } from '../../main/data/undo/journal.ts';
+import { journalWrites } from '../../main/data/undo/journaling.ts';
+import { revertJournal } from '../../main/data/undo/revert.ts';
+import { PLAIN_FILES } from '../../main/base/runtime/data-files.ts';
 import { SEARCH_INDEX_DIR, UNUSED_KEYS_MAX } from '../../main/data/search/index-use.ts';
 import { type TeamDispatches, teamSession } from '../../main/server/api/team-dispatch.ts';
 import { TIMEOUT } from '../patience.ts';
@@ -38,8 +42,18 @@ async function setUp<const Names extends readonly [string, ...string[]]>(t: Test
   /** The devices whose index cannot read the store. */
   const stalled = new Set<string>();
   t.after(() => stalled.clear());
+  /** The devices whose teammates greet them as release 0.10 does. */
+  const amongOlder = new Set<string>();
   const adapt = (parts: Parts, name: string): Parts => ({
     ...parts,
+    async startHost(init) {
+      const host = await parts.startHost(init);
+      const onPeer: typeof host.transport.onPeer = (handler) =>
+        host.transport.onPeer((event) =>
+          handler(event.kind === 'connected' && amongOlder.has(name) ? { ...event, mayBeTooOld: true } : event),
+        );
+      return { ...host, transport: { ...host.transport, onPeer } };
+    },
     async openStore(dir, key) {
       const store = await parts.openStore(dir, key);
       const { counts, leafEntries } = store;
@@ -79,7 +93,27 @@ async function setUp<const Names extends readonly [string, ...string[]]>(t: Test
     return team.run(ended);
   }
   const setExtraKeys = (count: number): void => void (extraKeys = count);
-  return { ...formed, setExtraKeys, grow, growAndStall, afterStall, stalled };
+  return { ...formed, setExtraKeys, grow, growAndStall, afterStall, stalled, amongOlder };
+}
+
+/** Eight notes link to `target`, and only Ben has some of them. His index is dropped, and cannot be built yet. */
+async function setUpStalledOwner(t: TestContext, target = 'a') {
+  const made = await setUp(t, ['ada', 'ben']);
+  const { team, ada, ben, growAndStall } = made;
+  await ada.call('setBucket', { bucket: 'shed', n: 1, r: 1, w: 1 });
+  await team.pass(5_000);
+  const keys = Array.from({ length: 8 }, (_, index) => `${index}.md`);
+  await write(ada, `${target}.md`, 'plan');
+  for (const key of keys) await write(ada, key, `maple [[/notes/${target}]]`, 'shed');
+  await ada.call('setBucket', { bucket: 'shed', merging: 'auto' });
+  await growAndStall(ben);
+  return { ...made, keys };
+}
+
+/** Starts the move of the folder `x/` as if the building owner had been too slow to say so. */
+function startWaitingMove(t: TestContext, device: Device) {
+  t.mock.method(device.member.backend.activeSession.indexQueries, 'requireOwnersBuilt', async () => undefined);
+  return device.call('startMove', { items: [{ from: at('x/'), to: at('y/'), folder: true }] });
 }
 
 /** Writes a note with a link. The link's own upkeep would use the index, so the bucket is no folder meanwhile. */
@@ -261,18 +295,16 @@ test('the first search waits for the texts of documents, and for no other device
 });
 
 // @tier ci
-test('a search fails and a rename waits while an owner builds its index', TIMEOUT, async (t) => {
-  const { team, ada, ben, growAndStall, afterStall } = await setUp(t, ['ada', 'ben']);
-  await ada.call('setBucket', { bucket: 'shed', n: 1, r: 1, w: 1 });
-  await team.pass(5_000);
-  const keys = Array.from({ length: 8 }, (_, index) => `${index}.md`);
-  await write(ada, 'a.md', 'plan');
-  for (const key of keys) await write(ada, key, 'maple [[/notes/a]]', 'shed');
-  await ada.call('setBucket', { bucket: 'shed', merging: 'auto' });
-  await growAndStall(ben);
-  await assert.rejects(ada.call('search', { q: 'maple' }), STILL_INDEXING);
+test('concurrent searches and a rename fail while an owner builds its index', TIMEOUT, async (t) => {
+  const { team, ada, stalled, keys } = await setUpStalledOwner(t);
+  const search = () => assert.rejects(ada.member.dispatch.call('search', { q: 'maple' }), STILL_INDEXING);
+  await team.run(Promise.all(Array.from({ length: 20 }, search)));
   await assert.rejects(ada.call('links', at('a.md')), STILL_INDEXING);
-  const moved = await afterStall(ada.call('move', { from: at('a.md'), to: at('b.md') }));
+  const move = () => ada.call('move', { from: at('a.md'), to: at('b.md') });
+  await assert.rejects(move(), STILL_INDEXING);
+  assert.deepEqual(await keysOn(ada), ['a.md', 'filler.md']);
+  stalled.clear();
+  const moved = await move();
   assert.deepEqual([moved.relinked, moved.linksIncomplete], [keys.length, undefined]);
   await team.pass(10_000);
   const { hits, complete, partial } = await ada.call('search', { q: 'maple' });
@@ -282,10 +314,8 @@ test('a search fails and a rename waits while an owner builds its index', TIMEOU
 // @tier ci
 test('the steps of jobs wait for the index', TIMEOUT, async (t) => {
   const { team, ada, growAndStall, afterStall } = await setUp(t, ['ada']);
-  for (const key of ['kept.png', 'loose.png', 'gone.png']) await write(ada, `files/${key}`, 'image');
+  for (const key of ['kept.png', 'loose.png']) await write(ada, `files/${key}`, 'image');
   await writeLinking(ada, 'a.md', '![[kept.png]]');
-  await writeLinking(ada, 'b.md', '![[gone.png]]');
-  for (const key of ['b.md', 'files/gone.png']) await ada.call('deleteRecord', at(key));
   await growAndStall(ada);
   const { links, search, folderMoves, engine } = ada.member.backend.activeSession;
   const files = [at('files/kept.png'), at('files/loose.png')];
@@ -297,17 +327,9 @@ test('the steps of jobs wait for the index', TIMEOUT, async (t) => {
     links.linkedAmong(files).then(keysOf),
     links.planRelink([{ from: at('c.md'), to: at('a.md') }]).then(({ complete }) => complete),
     repairDeadLinks({ ports: openKeys(engine), routes: folderMoves.routes, links, search }, [at('a.md')], []),
-    ada.member.dispatch.call('undelete', at('b.md')).then(({ undeleted }) => keysOf(undeleted)),
   ];
   await afterStall(Promise.race(steps));
-  assert.deepEqual(await team.run(Promise.all(steps)), [
-    ['a.md'],
-    'files/kept.png',
-    ['files/kept.png'],
-    true,
-    true,
-    ['b.md', 'files/gone.png'],
-  ]);
+  assert.deepEqual(await team.run(Promise.all(steps)), [['a.md'], 'files/kept.png', ['files/kept.png'], true, true]);
 });
 
 // @tier ci
@@ -328,15 +350,8 @@ test('files expire only by a built index, which their rule builds', TIMEOUT, asy
 
 // @tier ci
 test('a rename that waits for an owner ends with the member, and goes on at its start', TIMEOUT, async (t) => {
-  const { team, ada, ben, growAndStall, stalled } = await setUp(t, ['ada', 'ben']);
-  await ada.call('setBucket', { bucket: 'shed', n: 1, r: 1, w: 1 });
-  await team.pass(5_000);
-  const keys = Array.from({ length: 8 }, (_, index) => `${index}.md`);
-  for (const key of ['x/a.md', 'x/b.md']) await write(ada, key, 'plan');
-  for (const key of keys) await write(ada, key, '[[/notes/x/a]]', 'shed');
-  await ada.call('setBucket', { bucket: 'shed', merging: 'auto' });
-  await growAndStall(ben);
-  const { id } = await ada.call('startMove', { items: [{ from: at('x/'), to: at('y/'), folder: true }] });
+  const { team, ada, stalled, keys } = await setUpStalledOwner(t, 'x/a');
+  const { id } = await startWaitingMove(t, ada);
   await team.pass(20_000);
   await ada.stop();
   await ada.start();
@@ -432,4 +447,122 @@ test('a rename in a mirrored folder waits for the index', TIMEOUT, async (t) => 
   await team.run(synced);
   await team.until(async () => assert.equal(await textOf(ada, 'note.md'), '[[b]]'));
   assert.deepEqual(await keysOn(ada), ['b.md', 'filler.md', 'note.md']);
+});
+
+// @tier ci
+test('a job that waits for a build can be stopped', TIMEOUT, async (t) => {
+  const { team, ada } = await setUpStalledOwner(t, 'x/a');
+  const { id } = await startWaitingMove(t, ada);
+  await team.pass(20_000);
+  assert.partialDeepStrictEqual(await ada.call('stopJob', { id }), { done: 1, linksIncomplete: true, canUndo: true });
+  assert.deepEqual(ada.errors, []);
+});
+
+// @tier ci
+test('a silent or offline owner does not keep a rename from starting', TIMEOUT, async (t) => {
+  const { team, ada, ben, stalled } = await setUpStalledOwner(t);
+  stalled.clear();
+  const { links } = ada.member.backend.activeSession;
+  await ada.call('tags', { bucket });
+  const resume = team.network.stall(ben.name);
+  await team.run(links.requireIndex(), 1_000);
+  resume();
+  await ben.stop();
+  await team.run(links.requireIndex(), 100);
+});
+
+// @tier ci
+test('a note with links is neither undeleted nor restored before the index is built', TIMEOUT, async (t) => {
+  const { ada, growAndStall, stalled } = await setUp(t, ['ada']);
+  const value = '![[gone.png]]';
+  await write(ada, 'files/gone.png', 'image');
+  await writeLinking(ada, 'b.md', value);
+  const [{ dot } = assert.fail()] = (await ada.call('get', at('b.md'))).siblings;
+  for (const key of ['b.md', 'files/gone.png']) await ada.call('deleteRecord', at(key));
+  await growAndStall(ada);
+  await assert.rejects(ada.call('undelete', at('b.md')), STILL_INDEXING);
+  await assert.rejects(ada.call('undelete', { ...at('b.md'), version: dot }), STILL_INDEXING);
+  const version = { ...at('b.md'), value, encoding: 'utf8', contentType: 'text/markdown' } as const;
+  await assert.rejects(ada.call('restoreVersion', version), STILL_INDEXING);
+  assert.deepEqual(await keysOn(ada), ['filler.md']);
+  stalled.clear();
+  assert.deepEqual(keysOf((await ada.call('undelete', at('b.md'))).undeleted), ['b.md', 'files/gone.png']);
+});
+
+// @tier ci
+test('values without links and the move of a missing key build no index', TIMEOUT, async (t) => {
+  const { team, ada, grow } = await setUp(t, ['ada']);
+  await grow();
+  await write(ada, 'rows', '{"rows":[[1]]}');
+  await ada.call('deleteRecord', at('rows'));
+  await ada.call('undelete', at('rows'));
+  for (const key of ['b.md', 'x/b.md'])
+    await assert.rejects(ada.call('move', { from: at('none.md'), to: at(key) }), { code: 'NOT_FOUND' });
+  await team.pass(15_000);
+  assert.ok(!hasIndex(ada));
+});
+
+// @tier ci
+test('the expiry of plain bytes builds the index, and keeps those with a link', TIMEOUT, async (t) => {
+  const { team, ada, grow } = await setUp(t, ['ada']);
+  const bytes = { bucket: 'sessions', value: 'x', encoding: 'utf8', contentType: 'application/octet-stream' } as const;
+  for (const key of ['kept', 'loose']) await ada.call('put', { ...bytes, key });
+  await writeLinking(ada, 'a.md', '[session](/sessions/kept)');
+  await grow();
+  await ada.call('setExpiry', { bucket: 'sessions', afterS: 10 });
+  await team.until(async () =>
+    assert.deepEqual(keysOf((await ada.call('keys', { bucket: 'sessions' })).keys), ['kept']),
+  );
+  assert.ok(hasIndex(ada));
+});
+
+// @tier ci
+test('the end of a build is recorded without a query', TIMEOUT, async (t) => {
+  const { team, ada, growAndStall, stalled } = await setUp(t, ['ada']);
+  await growAndStall(ada);
+  ada.member.backend.activeSession.search.keep();
+  const state = async () =>
+    (await ada.store.meta('search-use/')).map((row) => Buffer.from(row.bytes).toString()).join();
+  await team.pass(5_000);
+  assert.match(await state(), /building/);
+  stalled.clear();
+  await team.until(async () => assert.match(await state(), /used/));
+});
+
+// @tier ci
+test('a teammate with 0.10 keeps an index from being dropped, and has a dropped one built', TIMEOUT, async (t) => {
+  const { team, ada, ben, grow, amongOlder } = await setUp(t, ['ada', 'ben']);
+  async function meetAsOlder({ name }: Device): Promise<void> {
+    amongOlder.add(name);
+    await team.separate([ada], [ben]);
+    await team.heal();
+    await team.pass(5_000);
+  }
+  await meetAsOlder(ada);
+  await grow();
+  assert.deepEqual(team.devices.map(hasIndex), [true, false]);
+  await meetAsOlder(ben);
+  assert.ok(hasIndex(ben));
+});
+
+// @tier ci
+test('an undo and a forward wait for the index before they take a turn', TIMEOUT, async (t) => {
+  const { team, ada, ben, growAndStall, afterStall } = await setUp(t, ['ada', 'ben']);
+  await write(ada, 'x/a.md', 'plan');
+  await growAndStall(ben);
+  await ada.call('move', { from: at('x/'), to: at('y/'), folder: true });
+  const { engine, files, links, forwarder } = ben.member.backend.activeSession;
+  const { signal } = new AbortController();
+  const job = { id: '0123456789abcdef', startedAt: 0, files: PLAIN_FILES, folder: team.dir, signal, report() {} };
+  const keys = openKeys(engine, { journal: journalWrites(new UndoJournal(job)) });
+  await team.run(keys.write({ ...at('a.png'), value: Buffer.from('image'), contentType: 'image/png', context: '' }));
+  const waiting = [revertJournal({ engine, files, links, log: assert.fail }, job), forwarder.follow([at('x/late.md')])];
+  await team.pass(5_000);
+  await team.run(
+    Promise.all([keys.inTurn(at('a.png'), async () => undefined), forwarder.follow([at('filler.md')])]),
+    1_000,
+  );
+  await afterStall(Promise.race(waiting));
+  await team.run(Promise.all(waiting));
+  assert.deepEqual(await keysOn(ben), ['filler.md', 'y/a.md']);
 });

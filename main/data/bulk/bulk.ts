@@ -25,7 +25,7 @@ import { deletionSteps, surveyDeletion } from './deletion-plan.ts';
 import { JobRun, type RunInit } from './job-run.ts';
 import { keepRowName } from './name-fields.ts';
 import { BULK_STATE, type BulkPlan, type BulkState, planFile, readPlan } from './plan.ts';
-import { type BucketPorts, moveSteps, prepareBuckets } from './steps.ts';
+import { type BucketPorts, moveSteps, prepareBuckets, withAttachments } from './steps.ts';
 
 export interface BulkInit extends BucketPorts, Pick<RunInit, 'forwarder' | 'rows'> {
   readonly portsOf: (engine: Engine) => MovingKeys;
@@ -102,6 +102,7 @@ export async function startBulk(scope: Scope, init: BulkInit): Promise<Bulk> {
       request.kind === 'move'
         ? { kind: 'move', items: request.items.map((item) => ({ ...item, from: item.to, to: item.from })) }
         : { kind: request.kind === 'deletion' ? 'undeletion' : 'deletion', items: request.items };
+    if (reverse.kind === 'move') await links.requireIndex();
     const { reverts = [], schemas } = await readPlan(job);
     const carried = schemas?.undo && { schemas: { steps: schemas.undo, undo: schemas.steps } };
     const folders = reverse.kind === 'move' ? await folderMoves.plan(reverse.items, reverts, job.id) : [];
@@ -129,13 +130,16 @@ export async function startBulk(scope: Scope, init: BulkInit): Promise<Bulk> {
     async startMove(items) {
       // A mirror starts moves without a call.
       requireAccess(engine, 'editor');
-      const { steps, areAttachmentsLeft } = await moveSteps(engine, links, items);
-      // The links to the moved keys would be broken for as long as the build takes.
-      await links.requireIndex();
-      const [only] = steps;
-      // A move that finds nothing must not create its target bucket.
+      const named = await moveSteps(engine, items);
+      const [only] = named;
+      // A move that finds nothing must neither create its target bucket nor build an index.
       const isMissing =
-        steps.length === 1 && only !== undefined && !(await runInit.ports.read(only.from)).siblings.some(isLive);
+        named.length === 1 && only !== undefined && !(await runInit.ports.read(only.from)).siblings.some(isLive);
+      // The links to the moved keys would be broken for as long as the build takes.
+      if (!isMissing) await links.requireIndex();
+      const { steps, areAttachmentsLeft } = isMissing
+        ? { steps: named, areAttachmentsLeft: false }
+        : await withAttachments(links, items, named);
       const emptyTargets = await findEmptyTargets(engine, items);
       if (!isMissing) await prepareBuckets(init, items, emptyTargets);
       const { id } = await start(

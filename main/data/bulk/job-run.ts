@@ -18,6 +18,7 @@ import type { Scope } from '../../base/runtime/scope.ts';
 import type { FolderMoves } from '../folder-moves/folder-moves.ts';
 import type { Forwarder } from '../folder-moves/forwarder.ts';
 import { carriedBy, folderContainsKey, moved } from '../folder-moves/routes.ts';
+import { unlessIndexing } from '../index-queries/still-indexing.ts';
 import type { Links } from '../links/links.ts';
 import { relink } from '../links/relink.ts';
 import { isLive } from '../../base/formats/versions.ts';
@@ -175,9 +176,15 @@ export class JobRun {
       if (stayed !== 'all') await this.#recordRemovals(sources);
     } else if (request.kind === 'undeletion') {
       const done = [...this.#done];
-      const names = await forwarder.follow(done.map(([, { from }]) => from));
+      const names = await unlessIndexing(
+        forwarder.follow(
+          done.map(([, { from }]) => from),
+          this.#job.signal,
+        ),
+      );
+      if (names === undefined) this.#job.report({ areLinksIncomplete: true });
       for (const [at, [step, revert]] of done.entries())
-        this.#done.set(step, { ...revert, from: names[at] ?? revert.from });
+        this.#done.set(step, { ...revert, from: names?.[at] ?? revert.from });
     } else if (this.#done.size + this.#failedWith('NOT_FOUND').length === steps.length) {
       const deleted = request.items.filter(({ folder }) => folder === true);
       for (const { bucket, key } of deleted) if (key === '') await folderMoves.deletions.record(bucket, this.#newestMs);
@@ -290,8 +297,10 @@ export class JobRun {
     if (moves.length === 0) return;
     scope.signal.throwIfAborted();
     const isMove = this.#context.kind === 'move';
-    const plan = this.#plan.relink ?? (await links.planRelink(moves));
+    const plan = this.#plan.relink ?? (await unlessIndexing(links.planRelink(moves, job.signal)));
     scope.signal.throwIfAborted();
+    // The job was stopped while it waited for an index.
+    if (plan === undefined) return job.report({ areLinksIncomplete: true });
     // A plan made after some links were rewritten could rewrite them again.
     const steps = [...this.#done.keys()].map(({ note: _, ...step }) => step);
     if (plan.sources.length > 0) await this.#save({ ...(isMove && { steps }), relink: plan });

@@ -21,11 +21,7 @@ type MoveStep = JobStep & { readonly to: KeyName };
 type ItemKey = KeyName & { readonly contentType?: string };
 
 /** @throws ApiError `BAD_REQUEST`, or `NOT_FOUND` if there is nothing to move. */
-export async function moveSteps(
-  engine: Engine,
-  links: Pick<Links, 'findExclusiveAttachments'>,
-  items: readonly MoveItem[],
-): Promise<{ readonly steps: readonly MoveStep[]; readonly areAttachmentsLeft: boolean }> {
+export async function moveSteps(engine: Engine, items: readonly MoveItem[]): Promise<readonly MoveStep[]> {
   const steps = new Map<string, MoveStep>();
   for (const { from, to, folder = false } of items) {
     if (isSameKey(from, to)) throw new ApiError('BAD_REQUEST', t.phrase('moveToItself'));
@@ -37,18 +33,26 @@ export async function moveSteps(
         to: { bucket: to.bucket, key: toKey(to.key + key.slice(from.key.length)) },
       });
   }
-  const notes = requireSome([...steps.values()]);
+  return requireSome([...steps.values()]);
+}
+
+/** Adds the files that only the moved notes link to. */
+export async function withAttachments(
+  links: Pick<Links, 'findExclusiveAttachments'>,
+  items: readonly MoveItem[],
+  notes: readonly MoveStep[],
+): Promise<{ readonly steps: readonly MoveStep[]; readonly areAttachmentsLeft: boolean }> {
   const leaving = items.filter(
     ({ from, to, folder }) => folder !== true && (from.bucket !== to.bucket || folderOf(from.key) !== folderOf(to.key)),
   );
   if (leaving.length === 0) return { steps: notes, areAttachmentsLeft: false };
   const { files, isProven } = await links.findExclusiveAttachments(leaving.map(({ from }) => from));
-  const indexes = new Map([...steps.keys()].map((id, index) => [id, index]));
+  const indexes = new Map(notes.map(({ from }, index) => [keyId(from), index]));
   const attachments = leaving.flatMap(({ from, to }, at) =>
     (files[at] ?? []).flatMap((file): readonly MoveStep[] => {
       const key = folderOf(to.key) + file.key.slice(folderOf(from.key).length);
       const note = indexes.get(keyId(from));
-      const isPossible = note !== undefined && !steps.has(keyId(file)) && Buffer.byteLength(key) <= KEY_BYTES_MAX;
+      const isPossible = note !== undefined && !indexes.has(keyId(file)) && Buffer.byteLength(key) <= KEY_BYTES_MAX;
       return isPossible ? [{ from: file, to: { bucket: to.bucket, key }, note }] : [];
     }),
   );

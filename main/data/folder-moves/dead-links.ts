@@ -27,6 +27,8 @@ export interface LinkPorts {
   readonly routes: Routes;
   readonly links: Pick<Links, 'planRelink' | 'resolve' | 'scan'>;
   readonly search: Pick<Search, 'linkIndex'>;
+  /** Ends a wait for an index that is being built. */
+  readonly signal?: AbortSignal | undefined;
 }
 
 const INDEX_WAIT_MS = 60_000;
@@ -80,7 +82,7 @@ export async function repairDeadLinks(
 
 /** `former` is `editedAt`, or the key from which a folder's move took the note. Relative links were written there. */
 async function findDeadLinks(
-  { ports, links, search }: LinkPorts,
+  { ports, links, search, signal }: LinkPorts,
   note: KeyName,
   editedAt: KeyName | undefined,
 ): Promise<{ readonly links: readonly WrittenTarget[]; readonly former?: KeyName; readonly isProven: boolean }> {
@@ -88,8 +90,8 @@ async function findDeadLinks(
   const values = read.siblings.flatMap(({ value, contentType }) => (value ? { bytes: value, contentType } : []));
   const targets = (await links.scan(note.bucket, values)).links;
   if (targets.length === 0) return { links: [], isProven: true };
-  await whenIndexed(() => search.linkIndex().catchUp(INDEX_WAIT_MS));
-  const answer = await links.resolve({ note, targets }, { mode: 'proof' });
+  await whenIndexed(() => search.linkIndex().catchUp(INDEX_WAIT_MS), signal);
+  const answer = await links.resolve({ note, targets }, { mode: 'proof', signal });
   const unresolved = targets.filter((_, at) => answer.resolved[at] === null);
   // The caller reads the key that a path names. Only the index can tell that no key has a short name.
   const dead = unresolved.filter(

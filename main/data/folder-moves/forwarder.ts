@@ -39,6 +39,8 @@ import { contextOf, covering, hashOfKey, hashOfParts, isDeparture, isLive } from
 import { moveKey } from '../moves/moving/move-key.ts';
 import { resolveRecordOrigin } from '../moves/record/origin.ts';
 import { unusedKey } from '../moves/moving/unused-key.ts';
+import { whenIndexed } from '../index-queries/still-indexing.ts';
+import type { Links } from '../links/links.ts';
 import { notesLinkingTo, relinkMoved } from '../links/relink-moved.ts';
 import { type LinkPorts, repairDeadLinks } from './dead-links.ts';
 import type { KnownMoves } from './folder-moves.ts';
@@ -46,7 +48,8 @@ import { asContext, CARRIED, KNOWN, decodeFolderMoveMarks } from './marks.ts';
 import { moved, type Route, type Rule } from './routes.ts';
 import { replaceVersions } from '../moves/proofs/replace.ts';
 
-export interface ForwarderInit extends Pick<LinkPorts, 'links' | 'search'> {
+export interface ForwarderInit extends Pick<LinkPorts, 'search'> {
+  readonly links: LinkPorts['links'] & Pick<Links, 'requireIndex'>;
   readonly engine: Engine;
   readonly portsOf: (engine: Engine) => MovingKeys;
   readonly store: Pick<Store, 'meta' | 'commit'>;
@@ -127,15 +130,16 @@ export class Forwarder {
 
   /**
    * Takes keys that were undeleted or restored to where their folder is now, and repairs their links.
+   * @param signal Ends a wait for an index that is being built.
    * @returns Their keys, in the same order. A key that cannot move yet follows later.
    */
-  async follow(names: readonly KeyName[]): Promise<readonly KeyName[]> {
+  async follow(names: readonly KeyName[], signal?: AbortSignal): Promise<readonly KeyName[]> {
     if (!this.#init.moves.routes.rules.some(isForwarding)) return names;
-    const { moves } = await this.#forward(names);
+    const { moves } = await this.#forward(names, signal);
     const now = new Map(moves.map(({ from, to }) => [keyId(from), to]));
     const keys = names.map((name) => now.get(keyId(name)) ?? name);
     await this.#reclaimColumns(names, moves);
-    await repairDeadLinks(this.#linkPorts(), keys, []);
+    await repairDeadLinks(this.#linkPorts(signal), keys, []);
     return keys;
   }
 
@@ -203,9 +207,13 @@ export class Forwarder {
     return 'done';
   }
 
-  #forward(names: readonly KeyName[]): Promise<{ readonly moves: readonly Move[]; readonly isWaiting: boolean }> {
+  async #forward(
+    names: readonly KeyName[],
+    signal?: AbortSignal,
+  ): Promise<{ readonly moves: readonly Move[]; readonly isWaiting: boolean }> {
+    const { engine, links } = this.#init;
+    if (names.some((name) => this.#mayForward(name))) await whenIndexed(() => links.requireIndex(), signal);
     return this.#turns.run(async () => {
-      const { engine } = this.#init;
       const moves: Move[] = [];
       const taken: KeyName[] = [];
       let isWaiting = false;
@@ -224,16 +232,20 @@ export class Forwarder {
       for (const name of taken) await attempt(name, true);
       const { steps } = await planCarry(engine, { items: [], keys: moves, emptyTargets: [] });
       await unlessSchemaRefused(this.#scope.log, applySchemaSteps(engine, steps));
-      await relinkMoved(this.#linkPorts(), moves);
+      await relinkMoved(this.#linkPorts(signal), moves);
       return { moves, isWaiting };
     });
   }
 
+  #mayForward(name: KeyName): boolean {
+    return mergesAutomatically(this.#keys, name.bucket) && this.#init.moves.routes.rulesAt(name).length > 0;
+  }
+
   /** Returns `undefined` if the key stays. */
   async #forwardKey(from: KeyName, mayNumber: boolean): Promise<KeyName | 'waiting' | undefined> {
-    const { engine, moves, level } = this.#init;
+    const { engine, level } = this.#init;
     const ports = this.#keys;
-    if (!mergesAutomatically(ports, from.bucket) || moves.routes.rulesAt(from).length === 0) return undefined;
+    if (!this.#mayForward(from)) return undefined;
     const { state, read } = await followMoves(ports, from, await ports.read(from));
     if (state === 'waiting') return state;
     const live = read.siblings.filter(isLive);
@@ -318,9 +330,9 @@ export class Forwarder {
     }
   }
 
-  #linkPorts(): LinkPorts {
+  #linkPorts(signal?: AbortSignal): LinkPorts {
     const { links, search, moves } = this.#init;
-    return { links, search, ports: this.#keys, routes: moves.routes };
+    return { links, search, ports: this.#keys, routes: moves.routes, signal };
   }
 }
 

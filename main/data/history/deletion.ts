@@ -13,7 +13,7 @@ import { type Keys, mergesAutomatically, openKeys } from '../../base/engine/keys
 import { encodeValue } from '../../base/formats/values.ts';
 import { isFile } from '../../shared/content-type.ts';
 import { t } from '../../shared/messages/errors.ts';
-import { readHistory, readKey } from '../../shared/reads.ts';
+import { hasCode, readHistory, readKey } from '../../shared/reads.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import {
   locateVersionRecord,
@@ -73,10 +73,11 @@ export async function undelete(
     throw new ApiError('NOT_FOUND', t.phrase('keyWasMoved'), { movedTo: current.movedTo });
   const last = lastValue(history.versions);
   if (last === null) throw new ApiError('NOT_FOUND', t.phrase('noEarlierVersion'));
-  const undeleted = (ports && (await undeleteConcurrent(api, ports, name, last.dot))) ?? [
-    await writeOver(api, name, last, current),
-    ...(await undeleteAttachments(api, name, last)),
-  ];
+  const undeleteLast = async (): Promise<readonly UndeletedKey[]> => {
+    const targets = await findDeletedTargets(api, name, last);
+    return [await writeOver(api, name, last, current), ...(await undeleteAttachments(api, targets))];
+  };
+  const undeleted = (ports && (await undeleteConcurrent(api, ports, name, last.dot))) ?? (await undeleteLast());
   return { undeleted, ...(history.gap === true && { maybeNewerOn: history.partial?.silent ?? [] }) };
 }
 
@@ -142,12 +143,12 @@ async function writeRevived(
   { name, origin }: { readonly name: KeyName; readonly origin: string },
   deleted: DeletedContent,
 ): Promise<readonly UndeletedKey[]> {
-  const to = await revive(ports, name, origin, deleted);
-  const undeleted: UndeletedKey[] = [{ ...to, context: (await ports.read(to)).context }];
+  const targets: KeyName[] = [];
   for (const { value, contentType } of deleted.contents)
     if (value !== undefined)
-      undeleted.push(...(await undeleteAttachments(api, to, { ...encodeValue(value), contentType })));
-  return undeleted;
+      targets.push(...(await findDeletedTargets(api, name, { ...encodeValue(value), contentType })));
+  const to = await revive(ports, name, origin, deleted);
+  return [{ ...to, context: (await ports.read(to)).context }, ...(await undeleteAttachments(api, targets))];
 }
 
 /** The history of the replaced record whose last version is `dot`. It is empty once the record has left the Trash. */
@@ -181,17 +182,25 @@ export async function restoreVersion(
   api: RecordsAndLinks,
   { text, ...put }: Params<'restoreVersion'>,
 ): Promise<Result<'restoreVersion'>> {
-  const write = await api.put({ ...put, writeId: createWriteId('revive', hashOfParts(put.writeId ?? randomUUID())) });
   const version = text === undefined ? put : ({ ...put, value: text, encoding: 'utf8' } as const);
-  return { write, undeleted: await undeleteAttachments(api, { bucket: put.bucket, key: put.key }, version) };
+  const targets = await findDeletedTargets(api, { bucket: put.bucket, key: put.key }, version);
+  const write = await api.put({ ...put, writeId: createWriteId('revive', hashOfParts(put.writeId ?? randomUUID())) });
+  return { write, undeleted: await undeleteAttachments(api, targets) };
+}
+
+/**
+ * Call this before the note is written, because a repeated request finds nothing left to undelete.
+ * @throws ApiError `OVERLOADED` while an index is being built. After other failures, the note returns without its files.
+ */
+function findDeletedTargets(api: RecordsAndLinks, note: KeyName, version: Version): Promise<readonly KeyName[]> {
+  return api.links.deletedTargets(note, version).catch((error: unknown) => {
+    if (hasCode(error, 'OVERLOADED')) throw error;
+    return [];
+  });
 }
 
 /** A file that cannot be undeleted stays in the trash, and the note shows it as missing. */
-async function undeleteAttachments(
-  api: RecordsAndLinks,
-  note: KeyName,
-  version: Version,
-): Promise<readonly UndeletedKey[]> {
+async function undeleteAttachments(api: Records, targets: readonly KeyName[]): Promise<readonly UndeletedKey[]> {
   const undeleteFile = async (name: KeyName): Promise<UndeletedKey | undefined> => {
     const current = await readKey(api, name);
     if (current.siblings.length === 0 || current.siblings.some(({ deleted, origin }) => !deleted || origin === 'moved'))
@@ -201,7 +210,7 @@ async function undeleteAttachments(
     return isAttachment ? writeOver(api, name, last, current) : undefined;
   };
   const undeleted: UndeletedKey[] = [];
-  for (const name of await api.links.deletedTargets(note, version).catch(() => [])) {
+  for (const name of targets) {
     const file = await undeleteFile(name).catch(() => undefined);
     if (file !== undefined) undeleted.push(file);
   }

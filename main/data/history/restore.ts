@@ -336,7 +336,7 @@ async function restoreSteps(
     await job.checkpoint();
     savedMs = engine.clock.nowMs();
   }
-  if (!dryRun) await forwarder.follow(written);
+  if (!dryRun) await forwarder.follow(written, job.signal);
   return changes;
 }
 

@@ -25,7 +25,7 @@ export interface IndexQueriesInit extends Pick<BucketNamesInit, 'engine' | 'ring
   readonly switches: { readonly off: ReadonlySet<string> };
   /** See `Search`. */
   readonly search: {
-    awaitBuild(waitMs: number, options: { readonly withTexts: boolean }): Promise<boolean>;
+    isBuilt(options: { readonly withTexts: boolean }): Promise<boolean>;
     linkIndex(): { catchUp(waitMs: number): Promise<boolean> };
   };
 }
@@ -34,11 +34,21 @@ type Handler<P, R> = (params: P, asked: Asked) => Promise<R>;
 /** `undefined` declines. */
 type Served<R> = Reply<R> | typeof INDEXING | undefined;
 
-/** How long a peer waits for its index, and how long the asker waits for one peer and for all. */
+interface GatherOptions extends AskOptions {
+  /** Leaves out the slow peers, and waits at most `BRIEF_MS` for the others. */
+  readonly isBrief?: boolean;
+}
+
+/** How long a query waits for a peer's index, and how long the asker waits for one peer and for all. */
 const TIMES: Readonly<Record<Mode, Readonly<Record<'catchUpMs' | 'requestMs' | 'totalMs', number>>>> = {
   display: { catchUpMs: 3_000, requestMs: 5_000, totalMs: 10_000 },
   proof: { catchUpMs: 10_000, requestMs: 15_000, totalMs: 30_000 },
 };
+const BRIEF_MS = 500;
+/** The pause before a question is repeated because an owner is building its index. */
+const REPEAT_MS = 1_000;
+/** Any answer shows that the owner's index is built. 0.10 declines this question. */
+const BUILT: Question<null, null> = { name: 'built', params: v.null(), result: v.null() };
 export const UNKNOWN_BUCKETS = '*';
 
 export class IndexQueries {
@@ -51,6 +61,7 @@ export class IndexQueries {
     this.#init = init;
     this.#names = init.bucketNames;
     this.#stopping = scope.signal;
+    this.register(BUILT, async () => null);
     init.ring.serveIndexQueries(async (bytes, isFromReader) => {
       try {
         return scope.signal.aborted ? undefined : await this.#receive(bytes, isFromReader);
@@ -74,6 +85,11 @@ export class IndexQueries {
     return (params, options = {}) => this.#ask(question, params, options, answer);
   }
 
+  /** Fails with `stillIndexing` if a proof would. It does not wait for owners that are offline or slow. */
+  async requireOwnersBuilt(): Promise<void> {
+    await this.#ask(BUILT, null, { mode: 'proof', isBrief: true }, async () => null);
+  }
+
   /** The buckets, indexed or not, for which this member's keys do not suffice. */
   async notHeldWhole(options: AskOptions = {}): Promise<readonly string[]> {
     const { layouts, unknown } = await this.#plan(options);
@@ -91,9 +107,9 @@ export class IndexQueries {
     return coverable(buckets ?? [...off], scope).filter((bucket) => off.has(bucket));
   }
 
-  async #plan({ mode = 'display', buckets, scope }: AskOptions, omitted?: ReadonlySet<string>) {
+  async #plan({ mode = 'display', buckets, scope, isBrief }: GatherOptions, omitted?: ReadonlySet<string>) {
     const named = buckets ?? scope;
-    const names = coverable(named ?? (await this.#names.list(mode)), scope);
+    const names = coverable(named ?? (await this.#names.list(isBrief === true ? 'display' : mode)), scope);
     const layouts = this.#init.ring
       .layouts(names.filter((bucket) => omitted?.has(bucket) !== true))
       .filter(({ isFullyLocal, isPartitioned }) => !isFullyLocal || (mode === 'proof' && isPartitioned));
@@ -103,10 +119,26 @@ export class IndexQueries {
   async #ask<P, R>(
     question: Question<P, R>,
     params: P,
-    options: AskOptions,
+    options: GatherOptions,
     answer: Handler<P, R>,
   ): Promise<Gathered<R>> {
-    const { mode = 'display', scope } = options;
+    const { clock } = this.#init.engine;
+    const untilMs = clock.nowMs() + TIMES[options.mode ?? 'display'].catchUpMs;
+    for (;;) {
+      const gathered = await this.#gather(question, params, options, answer);
+      if (gathered !== INDEXING) return gathered;
+      if (this.#stopping.aborted || clock.nowMs() >= untilMs) throw stillIndexing(this.#stopping);
+      await clock.sleep(REPEAT_MS, this.#stopping);
+    }
+  }
+
+  async #gather<P, R>(
+    question: Question<P, R>,
+    params: P,
+    options: GatherOptions,
+    answer: Handler<P, R>,
+  ): Promise<Gathered<R> | typeof INDEXING> {
+    const { mode = 'display', scope, isBrief = false } = options;
     const { engine, ring, self, switches } = this.#init;
     const { layouts, unknown } = await this.#plan(options, switches.off);
     const answerHere = (extraOf: (layout: BucketLayout) => readonly number[]): Promise<R> => {
@@ -127,17 +159,18 @@ export class IndexQueries {
       if (isIndexing(outcome.answer)) unbuilt.push(...assigned);
       return decodeReply(question.result, outcome.answer);
     };
-    const gathering = new Gathering({ clock: engine.clock, self, mode, layouts, peers: ring.onlinePeers(), ask });
+    const peers = ring.onlinePeers().filter(({ isSlow }) => !isBrief || !isSlow);
+    const gathering = new Gathering({ clock: engine.clock, self, mode, layouts, peers, ask });
     // An incomplete or standby copy is better than none, so this member answers last if it may have to fill gaps.
     const mayFillGaps = !gathering.isCoverable() || layouts.some(({ isFetching }) => isFetching);
-    const gathered = gathering.run(totalMs);
+    const gathered = gathering.run(isBrief ? BRIEF_MS : totalMs);
     const [others, own] = await Promise.all([
       gathered,
       mayFillGaps ? gathered.then(() => answerHere((layout) => gathering.uncovered(layout))) : answerHere(() => []),
     ]);
     for (const layout of layouts) {
       const awaited = new Set(unbuilt.flatMap((one) => (one.buckets === layout.buckets ? one.partitions : [])));
-      if (gathering.uncovered(layout).some((partition) => awaited.has(partition))) throw stillIndexing(this.#stopping);
+      if (gathering.uncovered(layout).some((partition) => awaited.has(partition))) return INDEXING;
     }
     const uncovered = layouts.filter(
       (one) => gathering.uncovered(one).length > 0 || !this.#holds({ buckets: one.buckets, partitions: [...one.held] }),
@@ -168,10 +201,10 @@ export class IndexQueries {
     if (named.some((bucket) => off.has(bucket))) return undefined;
     const accepted = assigned.map((one) => ({ buckets: one.buckets, partitions: this.#heldOf(one) }));
     if (accepted.every(({ partitions }) => partitions.length === 0)) return undefined;
-    const { engine, search } = this.#init;
-    const untilMs = engine.clock.nowMs() + TIMES[mode].catchUpMs;
-    if (!(await search.awaitBuild(TIMES[mode].catchUpMs, { withTexts }))) return INDEXING;
-    if (!(await search.linkIndex().catchUp(untilMs - engine.clock.nowMs()))) return undefined;
+    const { search } = this.#init;
+    // The asker waits for a build. Waiting here would hold up its further queries until this member seems unavailable.
+    if (!(await search.isBuilt({ withTexts }))) return INDEXING;
+    if (!(await search.linkIndex().catchUp(TIMES[mode].catchUpMs))) return undefined;
     const result = await answer({ share: shareOf(accepted, false), scope, isLocal: false });
     // A partition may have been handed off in the meantime, or a bucket's search turned off.
     if (off !== this.#init.switches.off || !accepted.every((one) => this.#holds(one))) return undefined;

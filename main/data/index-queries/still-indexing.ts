@@ -21,10 +21,16 @@ export function unlessIndexing<T>(query: Promise<T>): Promise<T | undefined> {
   });
 }
 
-/** Repeats a query until the indexes are built. It needs no pause, because a query waits before it fails. */
-export async function whenIndexed<T>(query: () => Promise<T>): Promise<T> {
+/**
+ * Repeats a query until the indexes are built. It needs no pause, because a query waits before it fails.
+ * @param signal Ends the repetition with the query's failure. The query runs at least once.
+ */
+export async function whenIndexed<T>(query: () => Promise<T>, signal?: AbortSignal): Promise<T> {
   for (;;) {
-    const answer = await unlessIndexing(query().then((result) => ({ result })));
-    if (answer !== undefined) return answer.result;
+    try {
+      return await query();
+    } catch (error) {
+      if (!isStillIndexing(error) || signal?.aborted === true) throw error;
+    }
   }
 }

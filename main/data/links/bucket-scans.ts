@@ -36,13 +36,13 @@ const NO_LINKS: KeyLinks = { links: [], aliases: [] };
 
 export class BucketScans {
   readonly #engine: Engine;
-  readonly #search: Pick<Search, 'linkIndex'>;
+  readonly #search: Pick<Search, 'scan'>;
   /** The links that the last scan of each bucket found, by version and key. */
   readonly #last = new Map<string, Pick<ScanRequest, 'body'> & { readonly found: ReadonlyMap<string, KeyLinks> }>();
   /** A job wants proofs for dozens of files at once. Equal requests share a scan until it has begun. */
   readonly #turns = new Map<string, { readonly queue: SerialQueue; next?: Promise<ScanResult> | undefined }>();
 
-  constructor(engine: Engine, search: Pick<Search, 'linkIndex'>) {
+  constructor(engine: Engine, search: Pick<Search, 'scan'>) {
     this.#engine = engine;
     this.#search = search;
   }
@@ -100,7 +100,7 @@ export class BucketScans {
   async #linksIn(values: readonly Value[], body: string | undefined): Promise<KeyLinks> {
     const texts = values.map(decodeValueText);
     if (!texts.some(({ text = '', contentType }) => mayHaveLinks(text, contentType))) return NO_LINKS;
-    const { links, aliases } = await this.#search.linkIndex().scan(values, body);
+    const { links, aliases } = await this.#search.scan(values, body);
     return { links, aliases };
   }
 }

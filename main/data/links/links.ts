@@ -3,7 +3,7 @@
  * full path are also read, which works with owners whose index cannot answer.
  *
  * While an index is being built for its first use, a method that precedes a change fails with `stillIndexing`. A method
- * that a job needs midway waits for the build.
+ * that a job needs midway waits for the build, unless its `signal` aborts.
  */
 import { isInternalBucket } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
@@ -25,7 +25,7 @@ import type { Grant } from '../../base/engine/grant.ts';
 import { unlessRefused, unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { toBucket, toKey } from '../../base/formats/names.ts';
 import type { Known } from '../search/protocol.ts';
-import type { LinkIndex } from '../search/search.ts';
+import type { LinkIndex, Search } from '../search/search.ts';
 import type { Value } from '../search/texts.ts';
 import { toTableRow } from '../../shared/table/rows.ts';
 import { type RowTitles, titleOfRow } from '../../shared/meaning/rows.ts';
@@ -43,6 +43,7 @@ import type { FolderTitles } from '../../shared/folder-titles.ts';
 import { isJsonType } from '../../shared/type-essence.ts';
 import { bodyColumn, titleColumn } from '../../shared/columns/roles.ts';
 import { listSchemas, readSchema } from '../columns/schemas.ts';
+import type { IndexQueries } from '../index-queries/index-queries.ts';
 import type { Mode } from '../index-queries/question.ts';
 import { whenIndexed } from '../index-queries/still-indexing.ts';
 import { EditedLinks } from './edited-links.ts';
@@ -56,6 +57,8 @@ import { BucketScans, valuesIn } from './bucket-scans.ts';
 export interface LinksInit extends LinkOwnersInit {
   readonly readTitles: (bucket: string) => Promise<{ readonly titles: RowTitles; readonly isComplete: boolean }>;
   readonly engine: Engine;
+  readonly search: Pick<Search, 'linkIndex' | 'scan'>;
+  readonly indexQueries: LinkOwnersInit['indexQueries'] & Pick<IndexQueries, 'requireOwnersBuilt'>;
   readonly switches: Pick<SearchSwitches, 'off'>;
 }
 
@@ -71,9 +74,10 @@ interface LinksOptions {
   readonly grant?: Grant | undefined;
   /** Code that acts on a missing link needs `proof`, and must check the answer with `isWhole`. */
   readonly mode?: Mode;
+  readonly signal?: AbortSignal | undefined;
 }
 
-interface ResolveOptions extends Pick<LinksOptions, 'mode'> {
+interface ResolveOptions extends Pick<LinksOptions, 'mode' | 'signal'> {
   readonly byTitle?: boolean;
 }
 
@@ -111,6 +115,7 @@ export function isWhole({ complete, partial, unindexed }: Indexed): boolean {
 export class Links {
   readonly #engine: Engine;
   readonly #search: LinksInit['search'];
+  readonly #indexQueries: LinksInit['indexQueries'];
   readonly #readTitles: LinksInit['readTitles'];
   readonly #owners: LinkOwners;
   readonly #pending: PendingLinks;
@@ -125,17 +130,21 @@ export class Links {
     this.#readTitles = readTitles;
     this.#engine = engine;
     this.#search = search;
+    this.#indexQueries = indexQueries;
     this.#pending = new PendingLinks(engine);
   }
 
-  /** Fails with `stillIndexing` unless this device's index is built in time. */
+  /**
+   * Fails with `stillIndexing` unless the indexes that a proof needs, here and on the owners, are built in time. Call
+   * this before a change or a lock.
+   */
   async requireIndex(): Promise<void> {
-    await this.#search.linkIndex().catchUp(0);
+    await Promise.all([this.#search.linkIndex().catchUp(0), this.#indexQueries.requireOwnersBuilt()]);
   }
 
   /** @throws ApiError `NOT_FOUND`. */
   links(name: KeyName, options?: LinksOptions): Promise<KeyLinks> {
-    return whenIndexed(() => this.tryLinks(name, options));
+    return whenIndexed(() => this.tryLinks(name, options), options?.signal);
   }
 
   /** Like `links`, for a request, which cannot outwait a build. */
@@ -190,11 +199,11 @@ export class Links {
   async scan(bucket: string, values: readonly Value[]): ReturnType<LinkIndex['scan']> {
     const isRecord = values.some(({ contentType }) => isJsonType(contentType));
     const schema = isRecord ? await unlessRefused(readSchema(this.#engine, bucket)) : undefined;
-    return this.#search.linkIndex().scan(values, bodyColumn(schema?.columns ?? [])?.field);
+    return this.#search.scan(values, bodyColumn(schema?.columns ?? [])?.field);
   }
 
   resolve(params: Params<'resolveLinks'>, options?: ResolveOptions): Promise<Result<'resolveLinks'>> {
-    return whenIndexed(() => this.tryResolve(params, options));
+    return whenIndexed(() => this.tryResolve(params, options), options?.signal);
   }
 
   /** Like `resolve`, for a request, which cannot outwait a build. */
@@ -228,24 +237,21 @@ export class Links {
   async deletedTargets(note: KeyName, { value, encoding, contentType, text }: Version): Promise<readonly KeyName[]> {
     const source = text?.value ?? (encoding === 'utf8' ? value : null);
     if (source?.includes('[') !== true) return [];
-    const index = this.#search.linkIndex();
     const { links } = await this.scan(note.bucket, [{ bytes: Buffer.from(source), contentType }]);
     if (links.length === 0) return [];
-    const complete = await whenIndexed(() => index.catchUp(WAIT_MS));
+    const complete = await this.#search.linkIndex().catchUp(WAIT_MS);
     const folders = await listTitles(this.#engine);
     const unindexed = namesIn({ ...note, links }, folders).filter(
       ({ bucket }) => !complete || !this.#indexesAll(bucket),
     );
     const graph = await this.#openGraph('display');
-    const deleted = await whenIndexed(() =>
-      graph.query('deletedTargets', { keys: [], folders }, (all) => [note, links, all]),
-    );
+    const deleted = await graph.query('deletedTargets', { keys: [], folders }, (all) => [note, links, all]);
     return distinctNames([...deleted, ...unindexed]);
   }
 
   /** Call this after the keys have moved, and before any link is rewritten. */
-  planRelink(moves: readonly Move[]): Promise<RelinkPlan> {
-    return whenIndexed(() => this.#planRelink(moves));
+  planRelink(moves: readonly Move[], signal?: AbortSignal): Promise<RelinkPlan> {
+    return whenIndexed(() => this.#planRelink(moves), signal);
   }
 
   async #planRelink(moves: readonly Move[]): Promise<RelinkPlan> {
@@ -322,14 +328,14 @@ export class Links {
   }
 
   /** Returns those of `names` that a text may link to: all of them if some texts could not be checked. */
-  linkedAmong(names: readonly KeyName[]): Promise<readonly KeyName[]> {
+  linkedAmong(names: readonly KeyName[], signal?: AbortSignal): Promise<readonly KeyName[]> {
     return whenIndexed(async () => {
       const { off } = this.#switches;
       if (!(await this.#search.linkIndex().catchUp(WAIT_MS))) return names;
       const graph = await this.#openGraph('proof', { off });
       const linked = await graph.query('linkedFiles', await this.#withTargets([], true), (all) => [names, [], all]);
       return graph.isWhole ? linked : names;
-    });
+    }, signal);
   }
 
   /** Finds the files in or below each note's folder that no key outside `notes` links to. */

@@ -9,6 +9,8 @@ import { relink } from './relink.ts';
 interface RelinkPorts {
   readonly ports: Keys;
   readonly links: Pick<Links, 'planRelink'>;
+  /** Ends a wait for an index that is being built. */
+  readonly signal?: AbortSignal | undefined;
 }
 
 /** Rewrites the links to and from keys that have just moved. Returns false if some may be left. */
@@ -26,9 +28,12 @@ export async function notesLinkingTo(init: RelinkPorts, moves: readonly Move[]):
   return (await planRelinkAfterMoves(init, moves)).sources;
 }
 
-async function planRelinkAfterMoves({ links }: RelinkPorts, moves: readonly Move[]): ReturnType<Links['planRelink']> {
+async function planRelinkAfterMoves(
+  { links, signal }: RelinkPorts,
+  moves: readonly Move[],
+): ReturnType<Links['planRelink']> {
   if (moves.length === 0) return { sources: [], complete: true };
   const now = new Map(moves.map(({ from, to }) => [keyId(from), to]));
-  const { sources, complete } = await links.planRelink(moves);
+  const { sources, complete } = await links.planRelink(moves, signal);
   return { sources: sources.map((source) => ({ ...source, ...now.get(keyId(source)) })), complete };
 }

@@ -104,10 +104,7 @@ export class LinkTables {
 
   calls(): Omit<LinkIndexCalls, 'idCells' | 'cellsWithIds' | 'idsInCells' | 'unlistedIds'> {
     return {
-      scan: (values, body) => {
-        const { fields, ...rest } = scanValues(values.map(decodeValueText));
-        return { links: linksWithBody(fields, body), ...rest, isFile: holdsFile(values) };
-      },
+      scan: scanSiblings,
       ...this.#graphCalls(),
       traceLookups: (call, args) => {
         const lookups: Lookups = { titles: [], mentions: [] };
@@ -213,6 +210,11 @@ export class LinkTables {
       },
     };
   }
+}
+
+export function scanSiblings(values: readonly Value[], body?: string): ReturnType<LinkIndexCalls['scan']> {
+  const { fields, ...rest } = scanValues(values.map(decodeValueText));
+  return { links: linksWithBody(fields, body), ...rest, isFile: holdsFile(values) };
 }
 
 function holdsFile(values: readonly Value[]): boolean {

@@ -18,6 +18,7 @@ import { SearchIndexFollower, type FollowerInit, type MayLag } from './follower.
 import { startIndex, type Index } from './index-thread.ts';
 import { indexFileOf, type IndexUse } from './index-use.ts';
 import { LazyIndex } from './lazy-index.ts';
+import { scanSiblings } from './link-tables.ts';
 import type { LinkIndexCalls, Query, RankedKeys, ShareQuery, Sought } from './protocol.ts';
 import type { Ranked } from './rank.ts';
 import type { Found } from './texts.ts';
@@ -41,9 +42,11 @@ export interface Search {
   linkIndexIfKept(): LinkIndex | undefined;
   /**
    * Counts as a use, and resolves with whether queries are answered.
-   * @param options `withTexts` also waits for the texts of documents, which only a search needs.
+   * @param options `withTexts` also requires the texts of documents, which only a search needs.
    */
-  awaitBuild(waitMs: number, options: { readonly withTexts: boolean }): Promise<boolean>;
+  isBuilt(options: { readonly withTexts: boolean }): Promise<boolean>;
+  /** Parses the siblings of one key. This needs no index, and is no use of it. */
+  readonly scan: Index['scan'];
   /** Counts as a use, and returns at once. */
   keep(): void;
   /** Rewrites the index without the words of deleted values. @throws if the index is not up to date. */
@@ -113,6 +116,7 @@ const BUSY_SHARE = 0.2;
 const CATCH_UP_POLL_MS = 20;
 /** With the wait for the other owners, a request still ends before a client takes the member for hung. */
 const BUILD_WAIT_MS = 15_000;
+const BUILD_CHECK_MS = 1_000;
 const PURGE_WAIT_MS = 10_000;
 const CHANGES: ReadonlySet<string> = new Set(['put', 'delete', 'conflict', 'resolved']);
 
@@ -122,6 +126,11 @@ export function openSearch(scope: Scope, init: SearchInit): Search {
     use: init.use,
     open: (own, removed) => openIndexOf(own, init, { removed, stopping: scope.signal }),
   });
+  scope.onStop(
+    init.engine.onNotice(({ kind }) => {
+      if (kind === 'members' && init.use?.isMissedByPeer === true) index.keep();
+    }),
+  );
   watchChanges(scope, init, (bucket, key) => index.changed(bucket, key));
   return {
     async find({ from, limit, buckets, ...terms }) {
@@ -133,7 +142,9 @@ export function openSearch(scope: Scope, init: SearchInit): Search {
     findComments: (query, page) => index.use().findComments(query, page),
     linkIndex: () => index.use().linkIndex,
     linkIndexIfKept: () => index.ifKept()?.linkIndex,
-    awaitBuild: (waitMs, options) => index.use().awaitBuild(waitMs, options),
+    isBuilt: (options) => index.use().isBuilt(options),
+    // Without an index, there is no thread to parse in.
+    scan: async (values, body) => index.ifKept()?.linkIndex.scan(values, body) ?? scanSiblings(values, body),
     keep: () => index.keep(),
     purge: () => index.ifKept()?.purge() ?? index.remove(),
   };
@@ -152,7 +163,7 @@ export function completenessOf(isCurrent: boolean, isCut: boolean): Pick<SearchP
   return { complete: isCurrent && !isCut, ...(isCurrent && isCut && { cut: true }) };
 }
 
-interface Opened extends Pick<Search, 'findInShare' | 'findComments' | 'awaitBuild'> {
+interface Opened extends Pick<Search, 'findInShare' | 'findComments' | 'isBuilt'> {
   readonly linkIndex: LinkIndex;
   changed(bucket: string, key: string): void;
   find(query: Query): Promise<SearchPage>;
@@ -223,21 +234,29 @@ function openIndexOf(
     return true;
   };
 
-  const awaitBuild: Search['awaitBuild'] = async (waitMs, { withTexts }) => {
-    const untilMs = scope.clock.nowMs() + waitMs;
-    while (isBuilding()) {
-      // This also keeps the follower from yielding to other work.
-      await follower.catchUp();
-      if (follower.hasCompared && !follower.isReadingDocuments) use?.noteBuilt();
-      if (!isBuilding() || (follower.hasCompared && !withTexts)) break;
-      if (stopping.aborted || scope.clock.nowMs() >= untilMs) return false;
-      await scope.clock.sleep(CATCH_UP_POLL_MS);
-    }
-    return true;
+  const checkBuild = (): void => {
+    if (follower.hasCompared && !follower.isReadingDocuments) use?.noteBuilt();
+  };
+  const watchBuild = (): void => {
+    checkBuild();
+    if (isBuilding()) scope.after(BUILD_CHECK_MS, watchBuild);
+  };
+  if (isBuilding()) watchBuild();
+
+  const isBuilt: Search['isBuilt'] = async ({ withTexts }) => {
+    if (!isBuilding()) return true;
+    // This also keeps the follower from yielding to other work.
+    await follower.catchUp();
+    checkBuild();
+    return !isBuilding() || (follower.hasCompared && !withTexts);
   };
 
   const requireBuild = async (withTexts: boolean): Promise<void> => {
-    if (!(await awaitBuild(BUILD_WAIT_MS, { withTexts }))) throw stillIndexing(stopping);
+    const untilMs = scope.clock.nowMs() + BUILD_WAIT_MS;
+    while (!(await isBuilt({ withTexts }))) {
+      if (stopping.aborted || scope.clock.nowMs() >= untilMs) throw stillIndexing(stopping);
+      await scope.clock.sleep(CATCH_UP_POLL_MS);
+    }
   };
 
   const readHits = async (
@@ -264,7 +283,7 @@ function openIndexOf(
 
   return {
     linkIndex: { ...queries, scan: index.scan, read, edited: () => follower.edited() },
-    awaitBuild,
+    isBuilt,
     changed: (bucket, key) => follower.changed(bucket, key),
     async purge() {
       if (!(await catchUp(PURGE_WAIT_MS))) throw new Error('The search index is not up to date.');

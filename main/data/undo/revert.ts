@@ -23,6 +23,7 @@ import { fieldsMaybeStored } from '../columns/contents.ts';
 import { changeSchema, readSchema, updateSchema } from '../columns/schemas.ts';
 import { expiredVersions, timeUnderRule } from '../expiry/restored.ts';
 import type { Files } from '../files/files.ts';
+import { whenIndexed } from '../index-queries/still-indexing.ts';
 import { isWhole, type Links } from '../links/links.ts';
 import { beforeRelinking, type MovingKeys, logReturn } from '../moves/index.ts';
 import { withCounts } from '../reads/get.ts';
@@ -45,7 +46,7 @@ import { revertMerge } from './revert-merge.ts';
 export interface UndoPorts {
   readonly engine: Engine;
   readonly files: Pick<Files, 'keep'>;
-  readonly links: Pick<Links, 'links' | 'planRelink'>;
+  readonly links: Pick<Links, 'requireIndex' | 'links' | 'planRelink'>;
   readonly log: Log;
 }
 
@@ -191,6 +192,8 @@ export async function revertJournal(ports: UndoPorts, job: Reverted, options: Un
   );
   if (!(await relinkRestored(moves, ports.links, moved, rewritten)))
     job.report({ ...progress, areLinksIncomplete: true });
+  // `mayBeUsed` must not wait for a build while it holds a file's turn.
+  if (addedFiles.length > 0) await whenIndexed(() => ports.links.requireIndex(), job.signal);
   // Files and columns come last, because only the records that remain can need them.
   while (addedFiles.length > 0) await revertGroup(addedFiles.splice(0, UNSIZED_KEYS), true);
   for (const entry of schemas.toReversed()) await revertColumns(ports.engine, entry, job.startedAt, reverted);

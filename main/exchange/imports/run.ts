@@ -282,7 +282,7 @@ class Run {
     for (const { from, to } of returns)
       if (!(await this.#keys.read(from)).siblings.some(isLive)) moves.set(keyId(from), { from, to });
     if (moves.size === 0) return;
-    const { sources, complete } = await this.#options.team.links.planRelink([...moves.values()]);
+    const { sources, complete } = await this.#options.team.links.planRelink([...moves.values()], this.#options.signal);
     let isComplete = complete;
     for (const { rewrites, ...source } of sources)
       if (!moves.has(keyId(source)) && (await relink(this.#ports, source, rewrites)) === 'skipped') isComplete = false;

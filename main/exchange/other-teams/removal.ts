@@ -78,7 +78,7 @@ export async function removeCopied(init: RemovalInit, keys: readonly CopiedKey[]
   const there = openKeys(target.engine, { batched: true });
   const [sourceIds, targetIds] = [new Ids(source.engine), new Ids(target.engine)];
   const merging = keys.filter(({ bucket }) => mergesAutomatically(ports, bucket));
-  const linked = new Set((merging.length === 0 ? [] : await source.links.linkedAmong(merging)).map(keyId));
+  const linked = new Set((merging.length === 0 ? [] : await source.links.linkedAmong(merging, signal)).map(keyId));
 
   const prepare = async ({ role, ...name }: CopiedKey): Promise<Deletion | Removal> => {
     const read = await here.read(name);
@@ -162,8 +162,8 @@ export async function findHeld(
 }
 
 /** Whether a file must stay for a key that may link to it. A file that the user named stays only for a selected key. */
-async function isNeeded({ source, isSelected, isNamed }: RemovalInit, name: KeyName): Promise<boolean> {
-  const { backlinks, ...answer } = await source.links.links(name, { mode: 'proof' });
+async function isNeeded({ source, isSelected, isNamed, signal }: RemovalInit, name: KeyName): Promise<boolean> {
+  const { backlinks, ...answer } = await source.links.links(name, { mode: 'proof', signal });
   if (isNamed(name)) return backlinks.some(isSelected);
   return backlinks.length > 0 || !isWhole(answer);
 }

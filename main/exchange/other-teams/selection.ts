@@ -128,7 +128,7 @@ export class CopySelection {
     const text = Buffer.from(bytes).toString();
     if (!text.includes('[') || !mayHaveLinks(text, contentType)) return;
     // The key may have been deleted after it was read.
-    const found = await this.#team.links?.links(name).catch(unless('NOT_FOUND'));
+    const found = await this.#team.links?.links(name, { signal: this.#signal }).catch(unless('NOT_FOUND'));
     for (const { to } of found?.links ?? []) if (to !== null) this.#linked.set(keyId(to), to);
     this.#mayLackAttachments ||= found?.partial === true && found.links.some(({ to }) => to === null);
   }

@@ -9,6 +9,7 @@ import { savedFile, savedValueOrUndefined } from '../../base/runtime/saved.ts';
 import { moveWithIds } from '../../data/bulk/key-steps.ts';
 import { applyNameEdit, NAME_EDIT, type NamePorts, reversed, withNameEdits } from '../../data/bulk/name-fields.ts';
 import type { FolderMoves } from '../../data/folder-moves/folder-moves.ts';
+import { whenIndexed } from '../../data/index-queries/still-indexing.ts';
 import type { Links } from '../../data/links/links.ts';
 import { relinkMoved } from '../../data/links/relink-moved.ts';
 import { locate, type MovingKeys, stillArriving } from '../../data/moves/index.ts';
@@ -38,7 +39,7 @@ export interface Renamed {
 export interface RenamePorts extends Pick<NamePorts, 'rows'> {
   readonly engine: Engine;
   readonly moves: MovingKeys;
-  readonly links: Pick<Links, 'planRelink'>;
+  readonly links: Pick<Links, 'requireIndex' | 'planRelink'>;
   readonly folderMoves: Pick<FolderMoves, 'renameMarks'>;
 }
 
@@ -63,6 +64,7 @@ export async function undoRenames(ports: RenamePorts, job: RenamingJob): Promise
 async function moveAll(ports: RenamePorts, { signal }: RenamingJob, renames: readonly Rename[]): Promise<Renamed> {
   const moved: Rename[] = [];
   const failed: FailedRename[] = [];
+  if (renames.length > 0) await whenIndexed(() => ports.links.requireIndex(), signal);
   await eachLimit(renames, UNSIZED_KEYS, async (one) => {
     if (signal.aborted) return;
     try {

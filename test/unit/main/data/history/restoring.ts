@@ -32,7 +32,7 @@ export async function restoresOn(engine: Engine) {
   const ports = {
     engine,
     files: { keep: unused, unreplicated: undefined },
-    links: { links: unused, planRelink: unused },
+    links: { requireIndex: unused, links: unused, planRelink: unused },
     log: scope.log,
   };
   const restores = await Restores.open(jobs, {

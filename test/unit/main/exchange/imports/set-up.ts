@@ -21,6 +21,7 @@ export async function setUp(t: TestContext, key?: DataKey) {
     self: 'ada',
     files: office.ada.files,
     links: {
+      requireIndex: () => Promise.resolve(),
       links: () => Promise.resolve({ links: [], backlinks: [], tags: [], complete: true }),
       planRelink: () => Promise.resolve({ sources: [], complete: true }),
     },
