@@ -5,7 +5,8 @@
  * call waits for that. A key stays at the member in use if that member owns it, and otherwise goes to the next listed
  * owner, so that concurrent calls form few and large requests.
  */
-import { partitionOfKey } from '../../p2p/ring/position.ts';
+import { hash } from 'node:crypto';
+import { arcOf, POSITION_BYTES } from '../../p2p/ring/position.ts';
 import { backoff, systemClock } from '../base/runtime/clock.ts';
 import type { BucketPlacement } from '../contract/index.ts';
 import type { Connection } from './connection.ts';
@@ -71,7 +72,9 @@ export class Owners {
 
   constructor(primary: Connection) {
     this.#primary = primary;
-    this.#owners = new Map(primary.members.map((locate) => [locate, { locate, avoidedUntilMs: -Infinity, strikes: 0 }]));
+    this.#owners = new Map(
+      primary.members.map((locate) => [locate, { locate, avoidedUntilMs: -Infinity, strikes: 0 }]),
+    );
     primary.onPlacement = (...answer) => this.#compareVersion(...answer);
   }
 
@@ -86,7 +89,7 @@ export class Owners {
     const [inUse, ...others] = this.#primary.members as readonly [Locate, ...Locate[]];
     const own = this.#placementOf(this.#ownerAt(inUse), known);
     if (own === undefined || own.owned.size === own.partitions) return undefined;
-    const partition = partitionOfKey(known.name, key.normalize('NFC'), own.partitions);
+    const partition = partitionOf(known.name, key, own.partitions);
     if (own.owned.has(partition) || !allows(own)) return undefined;
     for (const locate of others) {
       const owner = this.#ownerAt(locate);
@@ -210,6 +213,12 @@ export class Owners {
     const known = shares?.get(this.#ownerAt(locate))?.placement;
     if (known !== undefined && known.version !== version) shares?.clear();
   }
+}
+
+/** Like the engine's `partitionOfKey`, whose portable SHA-256 would add 7 kB to the client. */
+function partitionOf(bucket: string, key: string, partitions: number): number {
+  return arcOf(hash('sha256', `${bucket}\0${key.normalize('NFC')}`, 'buffer').subarray(0, POSITION_BYTES), partitions)
+    .partition;
 }
 
 function hasSameSettings(a: Placement, b: Placement): boolean {

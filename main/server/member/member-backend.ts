@@ -78,7 +78,6 @@ export interface BackendInit extends Omit<LifecycleInit, 'backups' | 'trace' | '
 }
 
 export interface MemberBackend extends Backend {
-  readonly memberId: string;
   readonly scope: Scope;
   readonly attendance: Attendance;
   readonly isConverting: boolean;
