@@ -178,7 +178,7 @@ module.exports = {
       { path: '^main/' },
       {
         path: '^p2p/',
-        pathNot: ['^p2p/(index|bounds|buckets|maps|ports|rename|ring/position|types)\\.ts$', WRITE_ID, '^p2p/libp2p/'],
+        pathNot: ['^p2p/(index|bounds|buckets|maps|ports|rename|types)\\.ts$', WRITE_ID, '^p2p/libp2p/'],
       },
     ),
     forbid(

@@ -6,7 +6,6 @@
  * owner, so that concurrent calls form few and large requests.
  */
 import { hash } from 'node:crypto';
-import { arcOf, POSITION_BYTES } from '../../p2p/ring/position.ts';
 import { backoff, systemClock } from '../base/runtime/clock.ts';
 import type { BucketPlacement } from '../contract/index.ts';
 import type { Connection } from './connection.ts';
@@ -215,10 +214,10 @@ export class Owners {
   }
 }
 
-/** Like the engine's `partitionOfKey`, whose portable SHA-256 would add 7 kB to the client. */
+/** The leading bits of the key's position. The engine's `partitionOfKey` would add its own SHA-256 to the client. */
 function partitionOf(bucket: string, key: string, partitions: number): number {
-  return arcOf(hash('sha256', `${bucket}\0${key.normalize('NFC')}`, 'buffer').subarray(0, POSITION_BYTES), partitions)
-    .partition;
+  const position = hash('sha256', `${bucket}\0${key.normalize('NFC')}`, 'buffer');
+  return Math.floor((position.readUInt32BE() / 2 ** 32) * partitions);
 }
 
 function hasSameSettings(a: Placement, b: Placement): boolean {
