@@ -4,16 +4,9 @@ import { BATCH_KEYS_MAX, VALUE_BYTES_MAX } from '../../p2p/bounds.ts';
 import type { BatchDelete, BatchPut, BatchResult } from '../contract/index.ts';
 import { groupBy } from '../shared/group-by.ts';
 import { JOINED_CALLS_MAX } from '../shared/joined-calls.ts';
-import type { Write } from './calls.ts';
-import { JSON_HEADERS, type Operation, type Request } from './connection.ts';
-import {
-  errorFromResponse,
-  isRingleafErrorWithCode,
-  isMemberFault,
-  isTransient,
-  isUnstored,
-  keyFailure,
-} from './error-kinds.ts';
+import { isConditional, type Write } from './calls.ts';
+import { JSON_HEADERS, type Operation } from './connection.ts';
+import { errorFromResponse, isRingleafErrorWithCode, isMemberFault, isTransient, keyFailure } from './error-kinds.ts';
 import { RingleafError } from './error.ts';
 import { Failover } from './failover.ts';
 import { gapError } from './gaps.ts';
@@ -40,12 +33,6 @@ interface Encoded {
   readonly json: string;
 }
 
-interface Sending<T> {
-  readonly keys: Keys<T>;
-  readonly options: ReadOptions & WriteOptions;
-  readonly operation: Operation;
-}
-
 /** Gives each item an answer. Once a request has used up its retries, later items get its error without being sent. */
 export async function sendAll<T>(
   keys: Keys<T>,
@@ -68,7 +55,9 @@ export async function sendAll<T>(
   outage = undefined;
   for (const chunk of chunksOf(items.filter((item) => item.answer === undefined && !isFile(item)))) {
     if (outage === undefined) {
-      const errors = await sendByOwner({ keys, options, operation }, chunk);
+      const errors = await Promise.all(
+        [...byOwner(keys, chunk, options)].map((part) => sendChunk(keys, part, options, operation)),
+      );
       if (errors.every(isTransient)) [outage] = errors;
     } else for (const { item } of chunk) item.answer = outage;
   }
@@ -109,118 +98,73 @@ function fieldsOf({ value, contentType, context, ...rest }: Write): BatchPut | B
   return { ...fields, value: value.toString(encoding), encoding, contentType };
 }
 
-/** Splits a chunk, which has only writes or only gets. @returns the result of `sendChunk` for each part. */
-async function sendByOwner<T>(sending: Sending<T>, chunk: readonly Encoded[]): Promise<(RingleafError | undefined)[]> {
-  const { keys, options } = sending;
-  const { bucket, owners, reads } = keys;
+/** Splits a chunk, which has only writes or only gets. */
+function byOwner<T>(
+  { bucket, owners, reads }: Keys<T>,
+  chunk: readonly Encoded[],
+  options: ReadOptions & WriteOptions,
+) {
   // A key may occur twice, and must then stay in one request.
-  const hasConditions = chunk.some(({ item: { write } }) => write?.ifMatch !== undefined || write?.ifAbsent === true);
-  const parts = groupBy(chunk, ({ item: { key, write } }) => {
-    if (write === undefined) return reads.findOwner(bucket, key, { r: options.r });
+  const hasConditions = chunk.some(({ item: { write } }) => write && isConditional(write));
+  return groupBy(chunk, ({ item: { key, write } }) => {
+    if (write === undefined) return reads.findOwner(bucket, key, options);
     return hasConditions ? undefined : owners.findForWrite(bucket, key, options);
   });
-  const sent = [...parts].map(async ([owner, part]) => {
-    if (part[0]?.item.write === undefined) return [await sendChunk(sending, part, undefined, owner)];
-    if (owner === undefined) return [await sendChunk(sending, part, new Failover(keys.connection))];
-    return writeAtOwner(sending, part, owner);
-  });
-  return (await Promise.all(sent)).flat();
-}
-
-/** Makes one attempt at the owner, and sends the keys that fail there to the member in use. */
-async function writeAtOwner<T>(
-  sending: Sending<T>,
-  part: readonly Encoded[],
-  owner: Owner,
-): Promise<(RingleafError | undefined)[]> {
-  const { connection, owners } = sending.keys;
-  const request = requestOf(sending, part);
-  const send = (route: Route) => route.connection.json<BatchResult>(request, sending.operation.signal);
-  recordAnswers(sending, part, await owners.send(owner, 'batch-write', send).catch(keyFailure));
-  const failed = part.filter(({ item }) => item.answer instanceof RingleafError);
-  if (failed.length > 0) owners.avoid(owner);
-  const retries = [...groupBy(failed, ({ item }) => isUnstored(item.answer)).values()].map((retried) => {
-    const failover = new Failover(connection);
-    failover.failedAtOwner(retried[0]?.item.answer);
-    return sendChunk(sending, retried, failover);
-  });
-  return [...(await Promise.all(retries)), ...(failed.length < part.length ? [undefined] : [])];
-}
-
-function requestOf<T>({ keys, options }: Sending<T>, chunk: readonly Encoded[], failover?: Failover): Request {
-  const { w, r, base, sloppy, timeoutMs, fallback } = options;
-  const lists = LISTS.map(
-    (list) =>
-      `"${list}":[${inList(chunk, list)
-        .map(({ json }) => json)
-        .join()}]`,
-  );
-  const forList = chunk[0]?.item.write
-    ? { sloppy, failover: failover?.since }
-    : { base, sloppy: sloppyOfRead(options) };
-  return {
-    method: 'POST',
-    path: ['buckets', keys.bucket, 'batch'],
-    query: { w, r, ...forList, timeoutMs, fallback },
-    headers: JSON_HEADERS,
-    body: `{${lists.join()}}`,
-  };
-}
-
-function inList(chunk: readonly Encoded[], list: Item['list']): readonly Encoded[] {
-  return chunk.filter(({ item }) => item.list === list);
-}
-
-function recordAnswers<T>(
-  { keys, options, operation }: Sending<T>,
-  chunk: readonly Encoded[],
-  answers: BatchResult | RingleafError,
-): void {
-  operation.signal.throwIfAborted();
-  for (const list of LISTS)
-    for (const [index, { item }] of inList(chunk, list).entries()) {
-      if (answers instanceof RingleafError) {
-        item.answer = answers;
-        continue;
-      }
-      const { key: _, status = 500, ...fields } = answers[list][index] ?? {};
-      item.answer = answerOf(item, status, fields, options);
-      if (item.write) keys.reads.recordWrite(keys.bucket, item.key, options, fields as Partial<Written>);
-    }
 }
 
 /**
  * Gives each item an answer. Returns an error if the last request failed as a whole, or if every key still fails.
- * @param failover Given for writes.
- * @param owner Gets the first attempt of reads.
+ * @param first The owner that gets the first attempt.
  */
 async function sendChunk<T>(
-  sending: Sending<T>,
-  chunk: readonly Encoded[],
-  failover: Failover | undefined,
-  owner?: Owner,
+  { connection, owners, reads, bucket }: Keys<T>,
+  [first, chunk]: [Owner | undefined, readonly Encoded[]],
+  options: ReadOptions & WriteOptions,
+  operation: Operation,
 ): Promise<RingleafError | undefined> {
-  const { keys, options, operation } = sending;
-  const { connection, owners, reads, bucket } = keys;
+  const { w, r, base, timeoutMs, fallback } = options;
   const { signal } = operation;
+  const failover = chunk[0]?.item.write && new Failover(connection);
+  const sloppy = failover ? options.sloppy : sloppyOfRead(options);
   const failed = <E>(error: E) => failover?.failed(error) ?? error;
   const backoff = operation.backoff();
-  let first = owner;
-  for (let pending = chunk; ;) {
-    const send = (route: Pick<Route, 'connection'>) =>
-      route.connection.json<BatchResult>(requestOf(sending, pending, failover), signal).catch((error: unknown) => {
-        throw failed(error);
-      });
-    const read = { bucket, keys: pending.map(({ item }) => item.key), options: { r: options.r }, signal, send };
-    const attempt = () => {
-      const tried = first;
-      first = undefined;
-      if (failover) return owners.timed('batch-write', send({ connection }));
-      return reads.run({ ...read, accepts: hasFreshGets }, tried);
+  for (let pending = chunk, owner = first; ; owner = undefined) {
+    const lists = LISTS.map((list) => ({ list, sent: pending.filter(({ item }) => item.list === list) }));
+    const body = `{${lists.map(({ list, sent }) => `"${list}":[${sent.map(({ json }) => json).join()}]`).join()}}`;
+    const request = { method: 'POST', path: ['buckets', bucket, 'batch'], headers: JSON_HEADERS, body } as const;
+    const send = (route: Pick<Route, 'connection'>) => {
+      const query = { w, r, base: failover ? undefined : base, sloppy, timeoutMs, fallback, failover: failover?.since };
+      return route.connection.json<BatchResult>({ ...request, query }, signal);
     };
+    const read = { bucket, keys: pending.map(({ item }) => item.key), options: { r }, signal, send };
+    const attempt = () =>
+      failover
+        ? owners.timed('batch-write', send({ connection })).catch((error: unknown) => {
+            throw failed(error);
+          })
+        : reads.run({ ...read, accepts: hasFreshGets }, owner);
     const { switches } = connection;
-    const answers = await backoff.retry(attempt).catch(keyFailure);
-    recordAnswers(sending, pending, answers);
+    const writesAt = failover && owner;
+    const answers = await (writesAt ? owners.send(writesAt, 'batch-write', send) : backoff.retry(attempt)).catch(
+      keyFailure,
+    );
+    signal.throwIfAborted();
+    if (answers instanceof RingleafError) for (const { item } of pending) item.answer = answers;
+    else
+      for (const { list, sent } of lists)
+        for (const [index, { item }] of sent.entries()) {
+          const { key: _, status = 500, ...fields } = answers[list][index] ?? {};
+          item.answer = answerOf(item, status, fields, options);
+          if (failover) reads.recordWrite(bucket, item.key, { w }, fields as Partial<Written>);
+        }
+    if (writesAt) {
+      // The member in use gets every key that has failed at the owner.
+      pending = pending.filter(({ item }) => item.answer instanceof RingleafError);
+      if (pending.length === 0) return undefined;
+      owners.avoid(writesAt);
+      for (const { item } of pending) failover.failedAtOwner(item.answer);
+      continue;
+    }
     if (answers instanceof RingleafError) return answers;
     // The refused keys share one check of the member.
     await Promise.all(

@@ -8,6 +8,7 @@
 import { hash } from 'node:crypto';
 import { backoff, systemClock } from '../base/runtime/clock.ts';
 import type { BucketPlacement } from '../contract/index.ts';
+import { normalizedKeyId } from './calls.ts';
 import type { Connection } from './connection.ts';
 import type { Locate } from './endpoint.ts';
 import { RingleafError } from './error.ts';
@@ -20,10 +21,8 @@ const KEYS_BEFORE_PLACEMENT = 32;
 const BUCKETS_MAX = 1_000;
 /** How long the client avoids an owner that has failed or was slow. The time doubles if that soon happens again. */
 const AVOID = { firstMs: 1_000, maxMs: 10_000 };
-/** The pause before a member that gave no placement is asked again. */
-const ASK_AGAIN_MS = 10_000;
-/** How long the client waits for a bucket's new settings to reach a member. */
-const SPREAD_MS = 1_000;
+/** The pause before a member that gave no placement, or another version, is asked again. */
+const ASK_AGAIN_MS = 5_000;
 /** An owner is slow if a call takes this many times as long as at the member in use, plus `SLOW_MARGIN_MS`. */
 const SLOW_FACTOR = 4;
 const SLOW_MARGIN_MS = 20;
@@ -39,6 +38,8 @@ export interface Route {
 
 export interface Owner {
   readonly locate: Locate;
+  /** By bucket. `undefined` while the request is open, or after it has failed. */
+  readonly placements: Map<string, Placement | undefined>;
   route?: Route;
   avoidedUntilMs: number;
   /** How often in a row the owner was avoided. */
@@ -50,31 +51,22 @@ export type Traffic = 'read' | 'write' | 'batch-read' | 'batch-write';
 
 type Placement = Omit<BucketPlacement, 'owned'> & { readonly owned: ReadonlySet<number> };
 
-interface Share {
-  placement?: Placement;
-  /** When to ask again if there is no placement. */
-  retryMs: number;
-}
-
-interface KnownBucket {
-  readonly name: string;
-  keys: number;
-  readonly shares: Map<Owner, Share>;
-}
-
 export class Owners {
   readonly #primary: Connection;
-  readonly #owners: ReadonlyMap<Locate, Owner>;
-  readonly #buckets = new Map<string, KnownBucket>();
+  readonly #owners = new Map<Locate, Owner>();
+  /** The number of keys that the client has used, by bucket. */
+  readonly #keys = new Map<string, number>();
   /** The recent peak at the member in use. */
   readonly #latenciesMs = new Map<Traffic, number>();
 
   constructor(primary: Connection) {
     this.#primary = primary;
-    this.#owners = new Map(
-      primary.members.map((locate) => [locate, { locate, avoidedUntilMs: -Infinity, strikes: 0 }]),
-    );
-    primary.onPlacement = (...answer) => this.#compareVersion(...answer);
+    for (const locate of primary.locators)
+      this.#owners.set(locate, { locate, placements: new Map(), avoidedUntilMs: -Infinity, strikes: 0 });
+    primary.onPlacement = (bucket, version) => {
+      const own = this.#listed()[0]?.placements.get(bucket);
+      if (own !== undefined && own.version !== version) this.forget(bucket);
+    };
   }
 
   /**
@@ -83,22 +75,27 @@ export class Owners {
    */
   find(bucket: string, key: string, allows: (placement: Placement) => boolean): Owner | undefined {
     if (!this.#primary.hasSeveral) return undefined;
-    const known = this.#known(bucket);
-    if ((known.keys += 1) < KEYS_BEFORE_PLACEMENT) return undefined;
-    const [inUse, ...others] = this.#primary.members as readonly [Locate, ...Locate[]];
-    const own = this.#placementOf(this.#ownerAt(inUse), known);
+    const keys = (this.#keys.get(bucket) ?? 0) + 1;
+    if (this.#keys.set(bucket, keys).size > BUCKETS_MAX)
+      for (const name of this.#keys.keys()) {
+        this.#keys.delete(name);
+        this.forget(name);
+      }
+    if (keys < KEYS_BEFORE_PLACEMENT) return undefined;
+    const [inUse, ...others] = this.#listed() as [Owner, ...Owner[]];
+    const own = this.#placementOf(inUse, bucket);
     if (own === undefined || own.owned.size === own.partitions) return undefined;
-    const partition = partitionOf(known.name, key, own.partitions);
+    // The engine's `partitionOfKey` would add its own SHA-256 to the client.
+    const position = hash('sha256', normalizedKeyId(bucket, key), 'buffer').readUInt32BE() / 2 ** 32;
+    const partition = Math.floor(position * own.partitions);
     if (own.owned.has(partition) || !allows(own)) return undefined;
-    for (const locate of others) {
-      const owner = this.#ownerAt(locate);
-      const placement = this.#placementOf(owner, known);
-      if (placement === undefined) continue;
-      // A change of the settings has yet to reach one of the two members.
-      if (!hasSameSettings(placement, own)) known.shares.set(owner, { retryMs: systemClock.nowMs() + SPREAD_MS });
-      else if (placement.owned.has(partition) && allows(placement)) return owner;
-    }
-    return undefined;
+    return others.find((owner) => {
+      const placement = this.#placementOf(owner, bucket);
+      if (placement?.version === own.version) return placement.owned.has(partition) && allows(placement);
+      // A change of the ring or the settings has yet to reach one of the two members.
+      if (placement !== undefined) this.#askLater(owner, bucket);
+      return false;
+    });
   }
 
   /**
@@ -152,52 +149,41 @@ export class Owners {
   avoid(owner: Owner): void {
     const nowMs = systemClock.nowMs();
     if (nowMs < owner.avoidedUntilMs) return;
-    for (const { shares } of this.#buckets.values()) shares.delete(owner);
+    owner.placements.clear();
     owner.strikes = nowMs - owner.avoidedUntilMs < AVOID.maxMs ? owner.strikes + 1 : 1;
     owner.avoidedUntilMs = nowMs + backoff(AVOID, owner.strikes);
   }
 
   /** The bucket's calls go to the member in use until the placements have been fetched again. */
   forget(bucket: string): void {
-    const name = bucket.normalize('NFC');
-    for (const known of this.#buckets.values()) if (known.name === name) known.shares.clear();
+    for (const { placements } of this.#owners.values()) placements.delete(bucket);
   }
 
-  #ownerAt(locate: Locate): Owner {
-    return this.#owners.get(locate) as Owner;
-  }
-
-  #known(bucket: string): KnownBucket {
-    let known = this.#buckets.get(bucket);
-    if (known !== undefined) return known;
-    if (this.#buckets.size >= BUCKETS_MAX) this.#buckets.clear();
-    this.#buckets.set(bucket, (known = { name: bucket.normalize('NFC'), keys: 0, shares: new Map() }));
-    return known;
+  /** The member in use comes first. */
+  #listed(): Owner[] {
+    return this.#primary.locators.map((locate) => this.#owners.get(locate) as Owner);
   }
 
   /** Starts to fetch a missing placement. */
-  #placementOf(owner: Owner, known: KnownBucket): Placement | undefined {
-    const share = known.shares.get(owner);
-    if (share?.placement !== undefined) return share.placement;
-    if (systemClock.nowMs() >= Math.max(owner.avoidedUntilMs, share?.retryMs ?? -Infinity))
-      void this.#fetch(owner, known);
-    return undefined;
+  #placementOf(owner: Owner, bucket: string): Placement | undefined {
+    const { placements } = owner;
+    if (!placements.has(bucket) && systemClock.nowMs() >= owner.avoidedUntilMs) {
+      placements.set(bucket, undefined);
+      const { connection } = this.#routeTo(owner);
+      connection
+        .retry({ retryForMs: 0 }, (signal) =>
+          connection.json<BucketPlacement>({ path: ['buckets', bucket, 'placement'] }, signal),
+        )
+        .then((found) => placements.has(bucket) && placements.set(bucket, { ...found, owned: new Set(found.owned) }))
+        // The member is unreachable or older than 0.11, or its token does not cover the bucket.
+        .catch(() => this.#askLater(owner, bucket));
+    }
+    return placements.get(bucket);
   }
 
-  async #fetch(owner: Owner, { name, shares }: KnownBucket): Promise<void> {
-    const share: Share = { retryMs: Infinity };
-    shares.set(owner, share);
-    try {
-      const connection = owner.locate === this.#primary.members[0] ? this.#primary : this.#routeTo(owner).connection;
-      const found = await connection.retry({ retryForMs: 0 }, (signal) =>
-        connection.json<BucketPlacement>({ path: ['buckets', name, 'placement'] }, signal),
-      );
-      // After a switch, another member has answered.
-      if (connection.members[0] === owner.locate) share.placement = { ...found, owned: new Set(found.owned.values()) };
-    } catch {
-      // The member is unreachable or older than 0.11, or its token does not cover the bucket.
-    }
-    share.retryMs = systemClock.nowMs() + ASK_AGAIN_MS;
+  #askLater({ placements }: Owner, bucket: string): void {
+    placements.set(bucket, undefined);
+    systemClock.after(ASK_AGAIN_MS, () => placements.delete(bucket));
   }
 
   #routeTo(owner: Owner): Route {
@@ -205,23 +191,6 @@ export class Owners {
     const connection = this.#primary.openOwner(owner.locate);
     return (owner.route = { connection, joiner: new Joiner(connection) });
   }
-
-  /** One member's new placement outdates those of all members. */
-  #compareVersion(locate: Locate, bucket: string, version: string): void {
-    const shares = this.#buckets.get(bucket)?.shares;
-    const known = shares?.get(this.#ownerAt(locate))?.placement;
-    if (known !== undefined && known.version !== version) shares?.clear();
-  }
-}
-
-/** The leading bits of the key's position. The engine's `partitionOfKey` would add its own SHA-256 to the client. */
-function partitionOf(bucket: string, key: string, partitions: number): number {
-  const position = hash('sha256', `${bucket}\0${key.normalize('NFC')}`, 'buffer');
-  return Math.floor((position.readUInt32BE() / 2 ** 32) * partitions);
-}
-
-function hasSameSettings(a: Placement, b: Placement): boolean {
-  return a.n === b.n && a.r === b.r && a.w === b.w && a.sloppy === b.sloppy && a.resolution === b.resolution;
 }
 
 export function isMajority(quorum: WriteOptions['w'], n: BucketSettings['n']): boolean {

@@ -88,7 +88,7 @@ async function serve(t: TestContext, name: keyof typeof OWNED) {
       if (member.pauses === 'all' && request.url === '/v1/team-id') member.unansweredChecks += 1;
       if (member.pauses === 'all' || (member.pauses === 'calls' && request.url!.includes('/buckets/'))) return;
       const status = request.url!.includes('/joined') ? 200 : (lines[0]?.status ?? 200);
-      response.writeHead(status, { 'x-placement': member.version });
+      response.writeHead(status, request.url!.endsWith('/placement') ? {} : { 'x-placement': member.version });
       response.end(lines.map((line) => `${JSON.stringify(line)}\n`).join(''));
     });
   });
@@ -194,12 +194,12 @@ describe('a client with several members', () => {
   test('routes no write to an owner that has yet to learn new settings', TIMEOUT, async (t) => {
     const { a, b, c, clock, routed } = await setUp(t);
     const bucket = await routed();
-    a.settings = { w: 'all' };
+    [a.settings, a.version] = [{ w: 'all' }, '2'];
     await bucket.settings.set({ w: 'all' });
     await bucket.put(keysIn(2)[0]!, 'v', BLIND);
     for (let round = 0; round < 5; round += 1) await routed('b', 2, 'a');
     assert.deepEqual([b.writes, c.writes], [[], []]);
-    b.settings = a.settings;
+    [b.settings, b.version] = [a.settings, a.version];
     await soon(async () => {
       await clock.advance(1_000);
       assert.equal(await bucket.get(keysIn(2)[0]!), 'b');
