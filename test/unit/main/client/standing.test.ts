@@ -39,7 +39,13 @@ async function serve(t: TestContext, name: string) {
         return diskState;
       },
       counts: () => state,
-      engine: () => ({ standing: () => state, condition: () => ({}) }),
+      engine: () => ({
+        standing: () => state,
+        condition: () => ({}),
+        bucketSettings: () => ({}),
+        ringVersion: () => '',
+        personOf: () => undefined,
+      }),
     } as never,
     serveFile: () => undefined as never,
     listen: { host: '127.0.0.1', port: 0 },
