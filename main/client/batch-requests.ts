@@ -2,16 +2,15 @@
 import { isUtf8 } from 'node:buffer';
 import { BATCH_KEYS_MAX, VALUE_BYTES_MAX } from '../../p2p/bounds.ts';
 import type { BatchDelete, BatchPut, BatchResult } from '../contract/index.ts';
-import { groupBy } from '../shared/group-by.ts';
 import { JOINED_CALLS_MAX } from '../shared/joined-calls.ts';
-import { isConditional, type Write } from './calls.ts';
+import type { Write } from './calls.ts';
 import { JSON_HEADERS, type Operation } from './connection.ts';
 import { errorFromResponse, isRingleafErrorWithCode, isMemberFault, isTransient, keyFailure } from './error-kinds.ts';
 import { RingleafError } from './error.ts';
 import { Failover } from './failover.ts';
 import { gapError } from './gaps.ts';
+import type { Route } from './hedged-reads.ts';
 import { isFresh, sloppyOfRead, type Keys } from './keys.ts';
-import type { Owner, Route } from './owners.ts';
 import type { ReadOptions, WriteOptions, Written } from './types.ts';
 
 const LISTS = ['puts', 'deletes', 'gets'] as const;
@@ -55,10 +54,8 @@ export async function sendAll<T>(
   outage = undefined;
   for (const chunk of chunksOf(items.filter((item) => item.answer === undefined && !isFile(item)))) {
     if (outage === undefined) {
-      const errors = await Promise.all(
-        [...byOwner(keys, chunk, options)].map((part) => sendChunk(keys, part, options, operation)),
-      );
-      if (errors.every(isTransient)) [outage] = errors;
+      const error = await sendChunk(keys, chunk, options, operation);
+      if (isTransient(error)) outage = error;
     } else for (const { item } of chunk) item.answer = outage;
   }
   await sendSingly(items.filter(isFile), 1);
@@ -98,80 +95,53 @@ function fieldsOf({ value, contentType, context, ...rest }: Write): BatchPut | B
   return { ...fields, value: value.toString(encoding), encoding, contentType };
 }
 
-/** Splits a chunk, which has only writes or only gets. */
-function byOwner<T>(
-  { bucket, owners, reads }: Keys<T>,
-  chunk: readonly Encoded[],
-  options: ReadOptions & WriteOptions,
-) {
-  // A key may occur twice, and must then stay in one request.
-  const hasConditions = chunk.some(({ item: { write } }) => write && isConditional(write));
-  return groupBy(chunk, ({ item: { key, write } }) => {
-    if (write === undefined) return reads.findOwner(bucket, key, options);
-    return hasConditions ? undefined : owners.findForWrite(bucket, key, options);
-  });
-}
-
-/**
- * Gives each item an answer. Returns an error if the last request failed as a whole, or if every key still fails.
- * @param first The owner that gets the first attempt.
- */
+/** Gives each item an answer. Returns an error if the last request failed as a whole, or if every key still fails. */
 async function sendChunk<T>(
-  { connection, owners, reads, bucket }: Keys<T>,
-  [first, chunk]: [Owner | undefined, readonly Encoded[]],
+  { connection, reads, bucket }: Keys<T>,
+  chunk: readonly Encoded[],
   options: ReadOptions & WriteOptions,
   operation: Operation,
 ): Promise<RingleafError | undefined> {
   const { w, r, base, timeoutMs, fallback } = options;
-  const { signal } = operation;
+  // A chunk has only writes or only gets.
   const failover = chunk[0]?.item.write && new Failover(connection);
   const sloppy = failover ? options.sloppy : sloppyOfRead(options);
   const failed = <E>(error: E) => failover?.failed(error) ?? error;
   const backoff = operation.backoff();
-  for (let pending = chunk, owner = first; ; owner = undefined) {
+  for (let pending = chunk; ;) {
     const lists = LISTS.map((list) => ({ list, sent: pending.filter(({ item }) => item.list === list) }));
     const body = `{${lists.map(({ list, sent }) => `"${list}":[${sent.map(({ json }) => json).join()}]`).join()}}`;
     const request = { method: 'POST', path: ['buckets', bucket, 'batch'], headers: JSON_HEADERS, body } as const;
+    const { signal } = operation;
     const send = (route: Pick<Route, 'connection'>) => {
       const query = { w, r, base: failover ? undefined : base, sloppy, timeoutMs, fallback, failover: failover?.since };
-      return route.connection.json<BatchResult>({ ...request, query }, signal);
+      return route.connection.json<BatchResult>({ ...request, query }, signal).catch((error: unknown) => {
+        throw failed(error);
+      });
     };
     const read = { bucket, keys: pending.map(({ item }) => item.key), options: { r }, signal, send };
-    const attempt = () =>
-      failover
-        ? owners.timed('batch-write', send({ connection })).catch((error: unknown) => {
-            throw failed(error);
-          })
-        : reads.run({ ...read, accepts: hasFreshGets }, owner);
+    const attempt = () => (failover ? send({ connection }) : reads.run({ ...read, accepts: hasFreshGets }));
     const { switches } = connection;
-    const writesAt = failover && owner;
-    const answers = await (writesAt ? owners.send(writesAt, 'batch-write', send) : backoff.retry(attempt)).catch(
-      keyFailure,
-    );
-    signal.throwIfAborted();
-    if (answers instanceof RingleafError) for (const { item } of pending) item.answer = answers;
-    else
-      for (const { list, sent } of lists)
-        for (const [index, { item }] of sent.entries()) {
-          const { key: _, status = 500, ...fields } = answers[list][index] ?? {};
-          item.answer = answerOf(item, status, fields, options);
-          if (failover) reads.recordWrite(bucket, item.key, { w }, fields as Partial<Written>);
-        }
-    if (writesAt) {
-      // The member in use gets every key that has failed at the owner.
-      pending = pending.filter(({ item }) => item.answer instanceof RingleafError);
-      if (pending.length === 0) return undefined;
-      owners.avoid(writesAt);
-      for (const { item } of pending) failover.failedAtOwner(item.answer);
-      continue;
+    const answers = await backoff.retry(attempt).catch(keyFailure);
+    operation.signal.throwIfAborted();
+    if (answers instanceof RingleafError) {
+      for (const { item } of pending) item.answer = answers;
+      return answers;
     }
-    if (answers instanceof RingleafError) return answers;
+    for (const { list, sent } of lists)
+      for (const [index, { item }] of sent.entries()) {
+        const { key: _, status = 500, ...fields } = answers[list][index] ?? {};
+        item.answer = answerOf(item, status, fields, options);
+        if (failover) reads.recordWrite(bucket, item.key, { w }, fields as Partial<Written>);
+      }
     // The refused keys share one check of the member.
     await Promise.all(
       pending.map(async ({ item }) => {
         const { answer } = item;
         if (answer instanceof RingleafError)
-          item.answer = failed(isMemberFault(answer) ? await connection.reconsider(answer, switches, signal) : answer);
+          item.answer = failed(
+            isMemberFault(answer) ? await connection.reconsider(answer, switches, operation.signal) : answer,
+          );
       }),
     );
     const asked = pending.length;

@@ -131,7 +131,7 @@ export function bucketOf<T>(
 
   return {
     name: bucket,
-    settings: createBucketSettings(keys, defaults),
+    settings: createBucketSettings(connection, bucket, defaults),
     expiry: createBucketExpiry(connection, bucket, defaults),
     get: (key, given) =>
       call('get', 'read', given, async (options, operation) => {

@@ -5,7 +5,7 @@ import { keyId } from '../shared/same-key.ts';
 import { checkText } from './codecs.ts';
 import type { ContextMemory, Use } from './contexts.ts';
 import { contextRequired } from './error-kinds.ts';
-import type { Conditions, KeyWriteOptions } from './types.ts';
+import type { KeyWriteOptions } from './types.ts';
 
 /** Everything that identifies a write, fixed before its first attempt. */
 export interface Write<Body = Buffer> {
@@ -38,16 +38,13 @@ export function beginWrite<Body extends Buffer | Readable>(
 ): { readonly write: Write<Body>; readonly use: Use } {
   const id = normalizedKeyId(bucket, key);
   const conditions = { ...(ifMatch !== undefined && { ifMatch }), ...(ifAbsent === true && { ifAbsent }) };
-  const context = given ?? (isConditional(conditions) ? '' : undefined);
+  const isConditional = Object.keys(conditions).length > 0;
+  const context = given ?? (isConditional ? '' : undefined);
   if (context === undefined && overwrite === true)
     return { write: { key, value, contentType, context: '', writeId, overwrites: true }, use: contexts.writeApart(id) };
   const use = context === undefined ? contexts.write(id, writeId) : { ...contexts.writeApart(id), context };
-  if (value !== undefined || use.context !== '' || isConditional(conditions))
+  if (value !== undefined || use.context !== '' || isConditional)
     return { write: { key, value, contentType, context: use.context, writeId, ...conditions }, use };
   use.end();
   throw contextRequired(`The delete of "${key}" names no version.`);
-}
-
-export function isConditional({ ifMatch, ifAbsent }: Conditions): boolean {
-  return ifMatch !== undefined || ifAbsent === true;
 }

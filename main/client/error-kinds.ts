@@ -58,13 +58,6 @@ export function isUnsent({ code, cause }: RingleafError): boolean {
   return code === 'OVERLOADED' || isNotListening(cause);
 }
 
-/** Whether a failed attempt at an owner has certainly stored nothing. */
-export function isUnstored(error: unknown): boolean {
-  if (!(error instanceof RingleafError)) return false;
-  const { code, status = 500, details } = error;
-  return isUnsent(error) || code === 'CLOSED' || status < 500 || details.unfit !== undefined;
-}
-
 /** Returns an error that fails one key of a batch, and throws any other. */
 export function keyFailure(error: unknown): RingleafError {
   if (error instanceof RingleafError) return error;

@@ -1,6 +1,6 @@
 /** Tracks whether the attempts of a write have gone to more than one member. */
 import type { Connection } from './connection.ts';
-import { isTransient, isUnsent, isUnstored, newError } from './error-kinds.ts';
+import { isTransient, isUnsent, newError } from './error-kinds.ts';
 import { RingleafError } from './error.ts';
 
 export class Failover {
@@ -12,11 +12,6 @@ export class Failover {
   constructor(connection: Connection) {
     this.#connection = connection;
     this.#switches = connection.switches;
-  }
-
-  /** Records a failed first attempt at an owner. If it may have been stored, the retry counts as after a switch. */
-  failedAtOwner(cause: unknown): void {
-    if (!isUnstored(cause)) this.since = this.#switches - 1;
   }
 
   /** Records a failed attempt, and returns its error. A refusal says nothing about an attempt at an earlier member. */

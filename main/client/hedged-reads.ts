@@ -1,16 +1,20 @@
-/** Sends quorum reads to an owner, and to another member while the member in use is silent. */
+/** Sends quorum reads to another member while the member in use is silent. All other calls stay with that member. */
 import { systemClock, type Cancel } from '../base/runtime/clock.ts';
 import { untilAborted } from './abort.ts';
 import { normalizedKeyId } from './calls.ts';
-import { PROMPT_MS } from './connection.ts';
+import { PROMPT_MS, type Connection } from './connection.ts';
 import { Joiner } from './joiner.ts';
-import { isMajority, type Owner, type Owners, type Route } from './owners.ts';
 import type { BucketSettings, OwnCopy, ReadOptions, WriteOptions, Written } from './types.ts';
 
 /** An unanswered read checks its member at this interval. */
 const CHECK_EVERY_MS = 500;
 /** Beyond this many keys with a weak write, such a write counts for its whole bucket. */
 const WEAK_KEYS_MAX = 10_000;
+
+export interface Route {
+  readonly connection: Connection;
+  readonly joiner: Joiner;
+}
 
 interface Backup extends Route {
   readonly settings: Map<string, Promise<BucketSettings>>;
@@ -32,7 +36,6 @@ interface Read<R> {
 
 export class HedgedReads {
   readonly #primary: Route;
-  readonly #owners: Owners;
   /** The write quorums that this client has used, by bucket. */
   readonly #writeQuorums = new Map<string, Set<WriteOptions['w']>>();
   /** The keys with a write that only one owner may have, despite its `w`. */
@@ -41,9 +44,8 @@ export class HedgedReads {
   /** Exists while the member in use is silent. */
   #backup: Backup | undefined;
 
-  constructor(primary: Route, owners: Owners) {
+  constructor(primary: Route) {
     this.#primary = primary;
-    this.#owners = owners;
   }
 
   /**
@@ -63,28 +65,10 @@ export class HedgedReads {
     this.#writeQuorums.set(name, (this.#writeQuorums.get(name) ?? new Set()).add(quorum));
   }
 
-  /** @returns `undefined` if a read of the key goes to the member in use. */
-  findOwner(bucket: string, key: string, options: Read<unknown>['options']): Owner | undefined {
-    if (options.ownCopy === true) return undefined;
-    return this.#owners.find(bucket, key, (settings) => this.#mayLeave({ bucket, keys: [key], options }, settings));
-  }
-
-  /** Makes one attempt, first at the owner if there is one. Only the member in use can fail it. */
-  run<R>(read: Read<R>, owner?: Owner): Promise<R> {
+  /** Makes one attempt. Only the member in use can fail it. */
+  run<R>(read: Read<R>): Promise<R> {
     const primary = this.#primary;
     if (!primary.connection.hasSeveral || read.options.ownCopy === true) return read.send(primary);
-    const traffic = read.keys.length > 1 ? 'batch-read' : 'read';
-    if (owner === undefined) return this.#owners.timed(traffic, this.#runAtPrimary(read));
-    return new Promise((resolve, reject) => {
-      let atPrimary: Promise<void> | undefined;
-      const fallBack = (): void => void (atPrimary ??= this.#runAtPrimary(read).then(resolve, reject));
-      const settle = (result: R): void => (read.accepts(result) ? resolve(result) : fallBack());
-      this.#owners.send(owner, traffic, read.send, fallBack).then(settle, fallBack);
-    });
-  }
-
-  #runAtPrimary<R>(read: Read<R>): Promise<R> {
-    const primary = this.#primary;
     if (this.#backup !== undefined)
       return this.#tryBackup(this.#backup, read).then((result) => result ?? read.send(primary));
     return new Promise((resolve, reject) => {
@@ -130,24 +114,17 @@ export class HedgedReads {
 
   /** Resolves with `undefined` if the backup fails, or could miss a write that only the silent member has. */
   async #tryBackup<R>(backup: Backup, read: Read<R>): Promise<R | undefined> {
-    const { bucket, signal, send, accepts } = read;
+    const { bucket, keys, options, signal, send, accepts } = read;
     try {
-      if (!this.#mayLeave(read, await untilAborted(fetchSettings(backup, bucket), signal))) return undefined;
+      const { n, r, w } = await untilAborted(fetchSettings(backup, bucket), signal);
+      const quorums = [options.r ?? r, w, ...(this.#writeQuorums.get(bucket.normalize('NFC')) ?? [])];
+      if (!quorums.every((quorum) => isMajority(quorum, n))) return undefined;
+      if (keys.some((key) => this.#weakKeys.has(normalizedKeyId(bucket, key)))) return undefined;
       const result = await send(backup);
       return accepts(result) ? result : undefined;
     } catch {
       return undefined;
     }
-  }
-
-  /** Whether any member's answer has all of this client's writes. */
-  #mayLeave(
-    { bucket, keys, options }: Pick<Read<unknown>, 'bucket' | 'keys' | 'options'>,
-    { n, r, w }: Pick<BucketSettings, 'n' | 'r' | 'w'>,
-  ): boolean {
-    const quorums = [options.r ?? r, w, ...(this.#writeQuorums.get(bucket.normalize('NFC')) ?? [])];
-    if (!quorums.every((quorum) => isMajority(quorum, n))) return false;
-    return this.#weakKeys.size === 0 || !keys.some((key) => this.#weakKeys.has(normalizedKeyId(bucket, key)));
   }
 }
 
@@ -157,4 +134,8 @@ function fetchSettings({ connection, settings }: Backup, bucket: string): Promis
     connection.retry({}, (signal) => connection.json<BucketSettings>({ path: ['buckets', bucket] }, signal));
   settings.set(bucket, fetched);
   return fetched;
+}
+
+function isMajority(quorum: WriteOptions['w'], n: BucketSettings['n']): boolean {
+  return typeof quorum === 'number' ? n !== 'all' && 2 * quorum > n : quorum === 'quorum' || quorum === 'all';
 }

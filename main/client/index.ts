@@ -12,7 +12,6 @@ import { Keys, type Transport } from './keys.ts';
 import { KnownKeys } from './known-keys.ts';
 import { streamConflicts } from './list.ts';
 import { optionsOf } from './options.ts';
-import { Owners } from './owners.ts';
 import { tokensOf } from './tokens.ts';
 import { Turns } from './turns.ts';
 import type { BucketOptions, ConnectOptions, StoreClient, WarningOptions } from './types.ts';
@@ -33,8 +32,7 @@ export async function connect(given?: ConnectOptions): Promise<StoreClient> {
     throw error;
   }
   const route = { connection, joiner: new Joiner(connection) };
-  const owners = new Owners(connection);
-  const transport = { ...route, owners, reads: new HedgedReads(route, owners), order: new ClientKeyOrder() };
+  const transport = { ...route, reads: new HedgedReads(route), order: new ClientKeyOrder() };
   const client = {
     ...clientOf(transport, new Turns(), new KnownKeys(), { onWarning: options.onWarning }),
     [Symbol.asyncDispose]: async () => connection.close(),

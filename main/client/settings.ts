@@ -1,12 +1,12 @@
 /** The calls for a bucket's settings and its rule of expiry. Each can be repeated without harm, so each is retried. */
 import type { BucketInfo } from '../contract/index.ts';
 import { JSON_HEADERS, type Connection, type Request } from './connection.ts';
-import type { Keys } from './keys.ts';
 import { optionsOf, type CallName } from './options.ts';
 import type { BucketExpiry, BucketSettings, RetryOptions, StoreBucket } from './types.ts';
 
 export function createBucketSettings(
-  { connection, owners, bucket }: Pick<Keys<unknown>, 'connection' | 'owners' | 'bucket'>,
+  connection: Connection,
+  bucket: string,
   defaults: RetryOptions,
 ): StoreBucket<unknown>['settings'] {
   const path = ['buckets', bucket];
@@ -17,7 +17,7 @@ export function createBucketSettings(
     get: async (options) => withoutName(await send('settings.get', { path }, options)),
     set: async (changes, options) => {
       const request = { method: 'PUT', path, headers: JSON_HEADERS, body: JSON.stringify(changes) } as const;
-      return withoutName(await send<BucketInfo>('settings.set', request, options).finally(() => owners.forget(bucket)));
+      return withoutName(await send('settings.set', request, options));
     },
   };
 }

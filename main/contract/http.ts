@@ -52,8 +52,6 @@ export interface JoinedAnswer {
   /** Absent with status 303, which asks for a single request. */
   readonly body?: ReadResult | WriteResponse | ApiErrorBody;
   readonly retryAfterMs?: number;
-  /** Replaces the header `X-Placement` on the client's WebSocket. */
-  readonly placement?: string;
 }
 
 /** Changes to the fields of a JSON record. Numbers keep their spelling. */

@@ -97,10 +97,7 @@ export async function startRingleaf(
     async connectTyped(hasSearch) {
       const source = pathToFileURL(join(checkout, 'dist/client/index.js'));
       const library = (await import(source.href)) as { connect: typeof connect };
-      const all = members.map(({ url, token }) => ({ url, token }));
-      const opened = await Promise.all(
-        all.map((_, own) => library.connect({ members: [...all.slice(own), ...all.slice(0, own)] })),
-      );
+      const opened = await Promise.all(members.map(({ url, token }) => library.connect({ url, token })));
       clients.push(...opened);
       return typedClient(opened, await bucketsOf(hasSearch), contentType);
     },

@@ -16,12 +16,11 @@ export interface Probe {
 
 const names = (text: string): readonly string[] => text.trim().split(/\s+/);
 
-/** These report the device's own settings, partitions, files and jobs. */
+/** These report the device's own settings, files and jobs. */
 export const ABOUT_THIS_DEVICE = names(`
-  activity awaitFileImport awaitFolderExport awaitJob awaitTeamCopy backups bucketPlacement dataEncryption doctor door
-  edits exportKept fileImports folderExports health invites job jobs keptChanges listBackups localCopies localFile
-  machine metrics mirrors neighbours openApi phones phoneTls readiness readInvite relay status teamAccess teamCopies
-  teams tokens`);
+  activity awaitFileImport awaitFolderExport awaitJob awaitTeamCopy backups dataEncryption doctor door edits exportKept
+  fileImports folderExports health invites job jobs keptChanges listBackups localCopies localFile machine metrics
+  mirrors neighbours openApi phones phoneTls readiness readInvite relay status teamAccess teamCopies teams tokens`);
 
 /** These report the devices and their activity as this one sees them, so they differ between the compared teams. */
 export const ABOUT_THE_DEVICES = names('emptying keepers members merging recovery ring');

@@ -102,8 +102,6 @@ export interface RecordCalls {
   /** Answers without the disk or other members, so a client can tell a hung member from a slow request. */
   teamId: (params: Record<string, never>) => { readonly teamId: string };
   getBucket: (params: { readonly bucket: string }) => BucketInfo;
-  /** Tells a client which keys to send to this member. */
-  bucketPlacement: (params: { readonly bucket: string }) => BucketPlacement;
   setBucket: (params: { readonly bucket: string } & Partial<Omit<BucketInfo, 'bucket'>>) => BucketInfo;
   /** Call before a window's first write to a bucket. A new bucket gets a copy on every device and automatic merging. */
   beginBucket: (params: { readonly bucket: string }) => BucketInfo;
@@ -542,17 +540,6 @@ export interface BucketInfo {
   readonly merging: 'auto' | 'people';
   /** If false, the bucket is not indexed: search, tags, titles, backlinks, reminders and double bookings omit it. */
   readonly search: boolean;
-}
-
-export interface BucketPlacement extends Pick<BucketInfo, 'n' | 'r' | 'w' | 'sloppy' | 'resolution'> {
-  /** Changes with the other fields. The header `X-Placement` has the current one. */
-  readonly version: string;
-  /** The team's number of partitions. */
-  readonly partitions: number;
-  /** The partitions in which this member owns the bucket's keys. */
-  readonly owned: readonly number[];
-  /** Whether writes may be routed to or from this member. False for a person's device, and for a read-only token. */
-  readonly routesWrites: boolean;
 }
 
 export interface Unindexed {

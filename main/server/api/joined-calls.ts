@@ -44,8 +44,6 @@ export interface Joined {
   /** The `index` of the first call's answer. */
   readonly first: number;
   readonly grant?: Grant | undefined;
-  /** Is added to the first call's answer. */
-  readonly placement?: string | undefined;
   /** Aborts when the client has gone. */
   readonly signal: AbortSignal;
 }
@@ -54,7 +52,7 @@ type Answer = Omit<JoinedAnswer, 'index'> & Required<Pick<JoinedAnswer, 'body'>>
 
 /** Answers each call as soon as it ends. @returns the unexpected errors, for the log. */
 export async function runJoined(dispatch: Dispatch, joined: Joined, lines: AnswerLines): Promise<readonly unknown[]> {
-  const { bucket, query, calls, first, grant, placement, signal } = joined;
+  const { bucket, query, calls, first, grant, signal } = joined;
   const unexpected: unknown[] = [];
   // An invalid option fails only the calls that use it.
   let readOptions: Record<string, unknown> | undefined;
@@ -91,13 +89,12 @@ export async function runJoined(dispatch: Dispatch, joined: Joined, lines: Answe
   await Promise.all(
     calls.map(async (call, position) => {
       const index = first + position;
-      const head = position === 0 && placement !== undefined ? { index, placement } : { index };
       try {
-        if (call.method === 'GET') lines.sendRead({ ...head, ...(await read(call)) });
-        else lines.send({ ...head, ...(await write(call)) });
+        if (call.method === 'GET') lines.sendRead({ index, ...(await read(call)) });
+        else lines.send({ index, ...(await write(call)) });
       } catch (error) {
         if (!(error instanceof ApiError)) unexpected.push(error);
-        lines.send({ ...head, ...failureOf(error, grant) });
+        lines.send({ index, ...failureOf(error, grant) });
       }
     }),
   );

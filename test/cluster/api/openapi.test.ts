@@ -188,7 +188,6 @@ test('responses fit the document: keys, siblings and events', TIMEOUT, async () 
   const { siblings } = await json(`GET ${plan}`, { status: 300 });
   await send(`GET ${plan}?version=${siblings[0].dot}`);
   await send('GET /v1/team-id');
-  await send('GET /v1/buckets/notes/placement');
   await send('GET /v1/conflicts?bucket=notes');
   await send(`POST ${plan}/duplicate`, { status: 409 });
   await send(`POST ${plan}/keep-both`, { body: { dot: siblings[0].dot } });

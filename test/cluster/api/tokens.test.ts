@@ -130,7 +130,6 @@ function openRequests(): Readonly<Record<string, readonly (string | readonly [st
   return {
     buckets: ['GET /v1/buckets'],
     getBucket: [`GET ${A}`],
-    bucketPlacement: [`GET ${A}/placement`],
     folderTitle: [`GET ${A}/title`],
     keys: [`GET ${A}/keys?deleted=true`],
     get: each('GET'),

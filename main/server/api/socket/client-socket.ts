@@ -24,8 +24,6 @@ export interface ClientSocketsInit {
   readonly dispatch: Dispatch;
   /** Checks the upgrade request, and checks it again for each message. @throws ApiError */
   readonly admit: (request: IncomingMessage) => void;
-  /** The value of the header `X-Placement`, which the answer to a request's first call carries instead. */
-  readonly placementFor: (request: IncomingMessage, bucket: string) => string | undefined;
   readonly onUnexpected: (error: unknown) => void;
 }
 
@@ -121,8 +119,7 @@ class ClientSession {
     const { first, bucket, calls } = parsed.output;
     const query = new URLSearchParams(parsed.output.query);
     if (findUnknown(query, ACCEPTED) === undefined && this.#accepts(calls.length)) {
-      const placement = this.#init.placementFor(this.#upgrade, bucket);
-      const request = { first, bucket, query, calls, placement, signal: this.#closed.signal };
+      const request = { first, bucket, query, calls, signal: this.#closed.signal };
       this.#runningCalls += calls.length;
       for (const error of await runJoined(this.#init.dispatch, request, this.#lines)) this.#init.onUnexpected(error);
       this.#runningCalls -= calls.length;

@@ -39,13 +39,7 @@ async function serve(t: TestContext, name: string) {
         return diskState;
       },
       counts: () => state,
-      engine: () => ({
-        standing: () => state,
-        condition: () => ({}),
-        bucketSettings: () => ({}),
-        ringVersion: () => '',
-        personOf: () => undefined,
-      }),
+      engine: () => ({ standing: () => state, condition: () => ({}) }),
     } as never,
     serveFile: () => undefined as never,
     listen: { host: '127.0.0.1', port: 0 },

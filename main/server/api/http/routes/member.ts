@@ -6,7 +6,7 @@ import { JSON_TYPE, sendBytes, sendJson } from '../exchange.ts';
 import { json } from '../operation.ts';
 import type { Route } from '../router.ts';
 
-export type MemberBackend = Pick<Backend, 'metrics' | 'engine' | 'counts' | 'membership' | 'version' | 'memberId'> &
+export type MemberBackend = Pick<Backend, 'metrics' | 'engine' | 'counts' | 'membership' | 'version'> &
   Partial<Pick<Backend, 'gate' | 'scope'>>;
 
 /** @param allRoutes Returns the routes to document, including these. */
