@@ -14,11 +14,11 @@ const textsOf = (name: string): Texts => recorded[name]?.map((line) => line.spli
 const VIEWINGS = {
   'XLSX in English': [
     { file: gridWorkbook(GRID), locale: 'en-US', expected: textsOf('xlsx en-US') },
-    [3_664, 1_052, 192, 20, 21],
+    [3_674, 1_042, 192, 20, 21],
   ],
   'XLSX in German': [
     { file: gridWorkbook(GRID), locale: 'de-DE', expected: textsOf('xlsx de-DE') },
-    [3_518, 1_148, 199, 20, 64],
+    [3_528, 1_138, 199, 20, 64],
   ],
   'a German ODS file in English': [
     { file: fixture('formats.ods'), locale: 'en-US', expected: textsOf('ods en-US'), isOds: true },

@@ -135,10 +135,12 @@ test('special characters are escaped, and unsafe content is dropped', () => {
   );
   assert.equal(
     htmlToMarkdown(
-      '<b>a</b><script>alert(1)</script><a href="javascript:alert(1)">b</a><img src="https://example.org/x.png" alt="c"><svg><b>d</b></svg>',
+      '<b>a</b><script>alert(1)</script><a href="javascript:alert(1)">b</a><img src="https://example.org/x.png" alt="c"><svg><text>d</text></svg>',
     ),
     '**a**b![c](https://example.org/x.png)',
   );
+  // As in a browser, an HTML element ends the picture.
+  assert.equal(htmlToMarkdown('<svg><b>d</b><script>alert(1)</script></svg>'), '**d**');
   assert.equal(htmlToMarkdown('Go!<a href="https://example.org/">on</a>'), 'Go\\![on](https://example.org/)');
   assert.equal(typeof htmlToMarkdown('<b>'.repeat(50_000) + 'deep'), 'string');
 });
