@@ -34,6 +34,7 @@ const REPLY = v.object({ covered: v.array(partitions), result: v.optional(v.unkn
 
 /** Declines because the index is being built for its first use. 0.10 takes it for an invalid reply, which also declines. */
 export const INDEXING = 'indexing';
+const INDEXING_BYTES = encode(INDEXING);
 
 export function encode(message: v.InferOutput<typeof REQUEST> | Reply<unknown> | typeof INDEXING): Uint8Array {
   return Buffer.from(JSON.stringify(message));
@@ -49,7 +50,7 @@ export function decode<T>(schema: v.GenericSchema<unknown, T>, bytes: Uint8Array
 }
 
 export function isIndexing(bytes: Uint8Array): boolean {
-  return Buffer.compare(bytes, encode(INDEXING)) === 0;
+  return Buffer.compare(bytes, INDEXING_BYTES) === 0;
 }
 
 export function decodeReply<R>(schema: v.GenericSchema<unknown, R>, bytes: Uint8Array): Reply<R> | undefined {

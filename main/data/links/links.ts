@@ -147,7 +147,7 @@ export class Links {
     return whenIndexed(() => this.tryLinks(name, options), options?.signal);
   }
 
-  /** Like `links`, for a request, which cannot outwait a build. */
+  /** Like `links`, but fails with `stillIndexing` instead of waiting for the whole build. */
   async tryLinks(name: KeyName, { grant, mode = 'display' }: LinksOptions = {}): Promise<KeyLinks> {
     const { off } = this.#switches;
     const isVisible = ({ bucket }: { readonly bucket: string }): boolean => grant?.mayRead(bucket) ?? true;
@@ -206,7 +206,7 @@ export class Links {
     return whenIndexed(() => this.tryResolve(params, options), options?.signal);
   }
 
-  /** Like `resolve`, for a request, which cannot outwait a build. */
+  /** Like `resolve`, but fails with `stillIndexing` instead of waiting for the whole build. */
   async tryResolve(
     params: Params<'resolveLinks'>,
     { byTitle = true, mode = 'display' }: ResolveOptions = {},

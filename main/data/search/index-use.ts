@@ -61,7 +61,7 @@ export class IndexUse {
   }
 
   /** Whether a member with 0.10 has appeared since the index was dropped. */
-  get isMissedByPeer(): boolean {
+  get isNeededByOlderMember(): boolean {
     return this.#state === 'dropped' && this.#init.ring.hasOlderMember();
   }
 

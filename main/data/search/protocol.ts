@@ -113,7 +113,7 @@ export interface ChangedQuery<Cursor = RowCursor> {
   readonly limit: number;
 }
 
-/** What `takeDatedChange` depends on. */
+/** The date fields that reminders watch, and whether one has changed since the last `takeDatedChange`. */
 export interface DateWatch {
   /** By bucket and date field, the other fields that this member's latest query asked for. */
   readonly fields: Map<string, Map<string, readonly string[]>>;

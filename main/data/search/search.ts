@@ -128,7 +128,7 @@ export function openSearch(scope: Scope, init: SearchInit): Search {
   });
   scope.onStop(
     init.engine.onNotice(({ kind }) => {
-      if (kind === 'members' && init.use?.isMissedByPeer === true) index.keep();
+      if (kind === 'members' && init.use?.isNeededByOlderMember === true) index.keep();
     }),
   );
   watchChanges(scope, init, (bucket, key) => index.changed(bucket, key));
