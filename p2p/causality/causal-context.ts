@@ -119,6 +119,11 @@ export function upperEntries(context: CausalContext): readonly (readonly [ActorI
   return entries.length < 2 ? entries : entries.sort(([a], [b]) => (a < b ? -1 : 1));
 }
 
+/** Whether `context` covers every write of `part`. */
+export function includes(context: CausalContext, part: CausalContext): boolean {
+  return difference(part, context).upper.size === 0;
+}
+
 export function contextsEqual(a: CausalContext, b: CausalContext): boolean {
   if (a.upper.size !== b.upper.size || a.except.length !== b.except.length) return false;
   if (changedEntries(a.upper, b.upper).size > 0) return false;

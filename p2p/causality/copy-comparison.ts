@@ -9,7 +9,7 @@
  * An aged key has thousands of actors, so the vectors list only a few. The states come from the whole contexts.
  */
 import type { ActorId, MemberId } from '../types.ts';
-import { type CausalContext, difference, unionOf } from './causal-context.ts';
+import { type CausalContext, difference, includes, unionOf } from './causal-context.ts';
 import type { Span } from './dot-span.ts';
 import { compareDots, dotName } from './dot.ts';
 import { withoutMarks } from './marks.ts';
@@ -98,10 +98,6 @@ function stateOf(context: CausalContext, contexts: readonly CausalContext[]): Co
   const withMore = contexts.filter((other) => !includes(context, other));
   if (withMore.length === 0) return 'current';
   return withMore.some((other) => includes(other, context)) ? 'behind' : 'concurrent';
-}
-
-function includes(context: CausalContext, part: CausalContext): boolean {
-  return difference(part, context).upper.size === 0;
 }
 
 function vectorOf(context: CausalContext, actors: readonly ActorId[]): Vector {

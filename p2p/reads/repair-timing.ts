@@ -9,7 +9,7 @@
  * A recheck is a get of all owners. It looks only for the writes that the earlier get saw, so it also ends on a key that
  * never becomes idle. The gets of a key share one recheck at a time.
  */
-import { type CausalContext, covers, difference, EMPTY_CONTEXT, union } from '../causality/causal-context.ts';
+import { type CausalContext, covers, EMPTY_CONTEXT, includes, union } from '../causality/causal-context.ts';
 import { getPolicy } from '../kernel/get-policies.ts';
 import { quorumSize } from '../quorum/quorum-size.ts';
 import type { Replica } from '../replica/replica.ts';
@@ -102,8 +102,4 @@ export class RepairTiming {
       },
     });
   }
-}
-
-function includes(context: CausalContext, other: CausalContext): boolean {
-  return difference(other, context).upper.size === 0;
 }
