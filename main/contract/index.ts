@@ -31,6 +31,7 @@ import type { QueryCalls } from './data/queries.ts';
 import type { CopyInfo, KeyName, MergingKey, RecordCalls } from './data/records.ts';
 import type { RelayCalls } from './team/relay.ts';
 import type { ReminderCalls } from './collaboration/reminders.ts';
+import type { RowOrderCalls } from './data/row-order.ts';
 import type { SearchCalls } from './data/search.ts';
 import type { SheetCalls } from './exchange/sheets.ts';
 import type { StatusCalls } from './status/status.ts';
@@ -80,6 +81,7 @@ export type * from './data/records.ts';
 export type * from './team/relay.ts';
 export type * from './collaboration/reminders.ts';
 export type * from './data/restore-reports.ts';
+export type * from './data/row-order.ts';
 export type * from './data/search.ts';
 export type * from './exchange/sheet-report.ts';
 export type * from './status/redundancy.ts';
@@ -101,6 +103,7 @@ export type Calls = RecordCalls &
   CountCalls &
   TableCalls &
   QueryCalls &
+  RowOrderCalls &
   FolderCalls &
   ExpiryCalls &
   ReminderCalls &
@@ -167,6 +170,8 @@ export type ApiEvent =
   | { readonly type: 'mirrors' }
   /** The bucket's columns, views, rule of expiry or search setting changed, or this device set its settings. */
   | { readonly type: 'schema'; readonly bucket: string }
+  /** A page of the table's places changed. `rowPlaces` reads it. */
+  | { readonly type: 'order'; readonly bucket: string; readonly page: string }
   /** The folder's title changed. */
   | { readonly type: 'title'; readonly bucket: string }
   /** The whole bucket was deleted. Also sent on a member that stores none of its keys. */

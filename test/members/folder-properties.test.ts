@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { Readable } from 'node:stream';
 import { test } from 'node:test';
-import { EXPIRY_BUCKET, SEARCH_BUCKET, TITLES_BUCKET } from '../../main/base/formats/internal-buckets.ts';
+import { EXPIRY_BUCKET, ORDER_BUCKET, SEARCH_BUCKET, TITLES_BUCKET } from '../../main/base/formats/internal-buckets.ts';
 import type { FOLDER_PROPERTIES } from '../../main/data/folder-properties/properties.ts';
 import type { ExportLine } from '../../main/exchange/backup/backup-line.ts';
 import { exportLines } from '../../main/exchange/backup/transfer-export.ts';
@@ -25,6 +25,10 @@ const PROBES: Record<keyof typeof FOLDER_PROPERTIES, Probe> = {
       device.call('setColumns', { bucket, columns: [{ field: 'n', label: 'N', kind: 'count' }] }),
     isSet: async (device, bucket) => (await device.call('schema', { bucket })).columns.length === 1,
   },
+  [ORDER_BUCKET]: {
+    set: (device, bucket) => device.call('appendRows', { bucket, keys: ['Saw', 'Axe'] }),
+    isSet: async (device, bucket) => (await device.call('rowPlaces', { bucket })).pages.length > 0,
+  },
   [SEARCH_BUCKET]: {
     set: (device, bucket) => device.call('setBucket', { bucket, search: false }),
     isSet: async (device, bucket) => (await device.call('getBucket', { bucket })).search === false,
@@ -42,7 +46,7 @@ const PROBES: Record<keyof typeof FOLDER_PROPERTIES, Probe> = {
     isSet: async (device, bucket) => (await device.call('expiry', { bucket })).afterS === 86_400,
   },
 };
-const COPIED = ['settings', COLUMNS_BUCKET, SEARCH_BUCKET];
+const COPIED = ['settings', COLUMNS_BUCKET, ORDER_BUCKET, SEARCH_BUCKET];
 const RENAMED = [...COPIED, PARTS_BUCKET];
 const RECORD = { value: '{"n":5}', encoding: 'utf8', contentType: 'application/json' } as const;
 

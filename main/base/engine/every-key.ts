@@ -33,6 +33,8 @@ export interface Walk<T> {
   readonly readsHistory?: boolean;
   /** Lists all keys before it reads any, so that the listing still shows the keys that leave the bucket meanwhile. */
   readonly listsFirst?: boolean;
+  /** With `listsFirst`: reads the keys in this order. */
+  readonly compare?: (a: string, b: string) => number;
 }
 
 type Listed = Pick<IndexEntry, 'key' | 'live' | 'size'>;
@@ -45,7 +47,7 @@ export async function* everyKey<T>(
   engine: Engine,
   walk: Walk<T>,
 ): AsyncGenerator<{ readonly key: string; readonly found: T }, void> {
-  const { read, readsHistory = false, listsFirst = false } = walk;
+  const { read, readsHistory = false, listsFirst = false, compare } = walk;
   const bytesOf = ({ live, size }: Listed): number => {
     if (readsHistory) return HISTORY_BYTES;
     // A listing shows only the size of the newest value.
@@ -55,7 +57,8 @@ export async function* everyKey<T>(
   if (listsFirst)
     for await (const page of listIndexPages(engine, walk))
       listed.push(page.map(({ key, live, size }) => ({ key, live, size })));
-  for await (const page of listsFirst ? listed : listIndexPages(engine, walk))
+  const pages = compare === undefined ? listed : [listed.flat().sort((a, b) => compare(a.key, b.key))];
+  for await (const page of listsFirst ? pages : listIndexPages(engine, walk))
     for (const group of groupsOf(page, bytesOf))
       yield* await Promise.all(group.map(async ({ key, live }) => ({ key, found: await read(key, live > 0) })));
 }

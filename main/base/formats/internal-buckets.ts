@@ -26,6 +26,7 @@ export const COMMENTS_BUCKET = '.ringleaf-comments';
 export const EXPIRY_BUCKET = '.ringleaf-expiry';
 export const FOLDER_MOVES_BUCKET = '.ringleaf-folder-moves';
 export const IMPORTS_BUCKET = '.ringleaf-imports';
+export const ORDER_BUCKET = '.ringleaf-order';
 export const PEOPLE_BUCKET = '.ringleaf-people';
 export const SEARCH_BUCKET = '.ringleaf-search';
 export const TEAM_BUCKET = '.ringleaf-team';
@@ -95,6 +96,13 @@ export const INTERNAL_BUCKETS = {
     settings: { ...LOCAL_READS, merging: 'auto' },
     needs: 'editor',
     teamBackup: 'first',
+    inBucketBackup: true,
+  },
+  [ORDER_BUCKET]: {
+    holds: 'the order of rows',
+    settings: { ...LOCAL_READS, resolution: 'lww' },
+    needs: 'editor',
+    teamBackup: 'any',
     inBucketBackup: true,
   },
   // A backup has the parts of each file before that file.

@@ -55,6 +55,8 @@ export interface RecordCalls {
   /** Like `keys`, but includes the values of JSON records. `only` reads just the given keys. */
   rows: (params: {
     readonly bucket: string;
+    /** Adds each row's `origin`. */
+    readonly origins?: boolean;
     readonly prefix?: string;
     readonly after?: string;
     readonly limit?: number;
@@ -566,6 +568,8 @@ export interface RecordRow extends Partial<DisputedFields> {
   readonly siblings: number;
   /** In a conflict: the JSON of each sibling, oldest first. `null` for a deletion, or a value that is not JSON. */
   readonly versions?: readonly (string | null)[];
+  /** With `origins`: the record's identity, by which its place is kept. */
+  readonly origin?: string;
 }
 
 export interface RecordPage {

@@ -122,6 +122,8 @@ export interface SavedView {
   readonly filters?: readonly ViewFilter[];
   /** The field `''` is the record's title. */
   readonly sort?: { readonly field: string; readonly descending: boolean };
+  /** Without `sort`, the rows are in the order in which they were added or moved. Default: by title. */
+  readonly rowOrder?: 'manual';
   /** The field by which a table groups its rows. */
   readonly groupBy?: string;
   /** The columns shown, in order. Default: all that are not hidden. */

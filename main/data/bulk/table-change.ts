@@ -21,6 +21,7 @@ import { dotOf, isLive } from '../../base/formats/versions.ts';
 import { splitNonEmptyLines } from '../../base/runtime/data-files.ts';
 import { withCounts } from '../reads/get.ts';
 import { fieldPatches, meetsCondition, parseRecord, parseSoleRecord, withChanges } from '../records/patch.ts';
+import { RowAppender } from '../row-order/appender.ts';
 import { DELETION } from '../undo/journal.ts';
 import { describeMerge } from '../undo/revert-merge.ts';
 import { revertJournal, type UndoPorts } from '../undo/revert.ts';
@@ -108,18 +109,24 @@ export async function changeRecords(
   const { bucket, total } = job.state;
   const keys = openKeys(engine, { batched: true, files });
   const steps = await Steps.open(job, tally);
+  const appender = new RowAppender({ engine }, bucket);
   const giveWay = createYielder();
   let progress = steps.resumed ?? { ...NO_TABLE_CHANGE_TALLY, total };
   job.report(progress);
 
   const apply = async ({ name, change, isRepeated }: Input, at: number): Promise<Applied> => {
     if (isRepeated) throw new ApiError('BAD_REQUEST', 'records: each key only once');
-    if (await steps.wasWritten(keys, at)) return { isWritten: true };
+    if (await steps.wasWritten(keys, at)) {
+      if ('create' in change) appender.add({ key: name.key, context: (await keys.read(name)).context, index: at });
+      return { isWritten: true };
+    }
     const read = await withCounts(keys.engine, name, await keys.read(name));
     const planned =
       'merge' in change ? planMerge(name, read, change, createWriteId('tableMerge', job.id)) : plan(read, change);
     if ('delete' in change && change.context === undefined) refuseLater(job, planned.write?.read.siblings ?? []);
     const outcome = planned.write && (await steps.write(keys, at, { ...name, ...planned.write }));
+    if (outcome !== undefined && 'create' in change)
+      appender.add({ key: name.key, context: outcome.context, index: at });
     return { ...planned, isWritten: outcome !== undefined, outcome };
   };
   for await (const group of readChangeGroups(job.files.stream(join(job.scratch, INPUT_FILE)), bucket, progress.done)) {
@@ -139,6 +146,7 @@ export async function changeRecords(
       }
     });
     const failures = withGroup(progress, await Promise.all(attempts), log);
+    await appender.save();
     progress = { ...progress, ...failures, done: progress.done + group.length, changed, hereOnly, conflicted };
     job.report(progress);
   }

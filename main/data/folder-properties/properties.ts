@@ -3,8 +3,9 @@ import { COLUMNS_BUCKET, isInternalBucket, PARTS_BUCKET } from '../../../p2p/ind
 import type { Engine } from '../../base/engine/engine.ts';
 import { execute } from '../../base/engine/outcomes.ts';
 import type { INTERNAL_BUCKETS, InternalBucketName } from '../../base/formats/internal-buckets.ts';
-import { EXPIRY_BUCKET, SEARCH_BUCKET, TITLES_BUCKET } from '../../base/formats/internal-buckets.ts';
+import { EXPIRY_BUCKET, ORDER_BUCKET, SEARCH_BUCKET, TITLES_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { type FolderQuota, quotaKey } from '../files/folder-quota.ts';
+import { copyPlaces, listPageKeys } from '../row-order/pages.ts';
 import type { SearchSwitches } from '../search/switches.ts';
 import { journalingTitle, revertTitles } from './restored-titles.ts';
 
@@ -32,8 +33,8 @@ interface FolderProperty {
    * - `ownField`: the backup format has a field for it.
    */
   readonly backup: 'team' | 'related' | 'alwaysRelated' | 'ownField';
-  /** The property's key in its internal bucket. The default is the folder's bucket name. */
-  readonly key?: (folder: string) => string;
+  /** The property's keys in its internal bucket. The default is one key, the folder's bucket name. */
+  readonly keys?: (engine: Engine, folder: string) => readonly string[] | Promise<readonly string[]>;
   /** Lets the undo of a restore revert the property. */
   readonly undo?: { readonly record: typeof journalingTitle; readonly revert: typeof revertTitles };
 }
@@ -57,6 +58,7 @@ type Stored = { readonly [Name in Exclude<InternalBucketName, `.ringleaf-${Witho
 
 const copyQuota: Copy = ({ quotas }, from, to, operation) => quotas.inherit(from, to, operation === 'renameBack');
 const copySearch: Copy = ({ switches }, from, to) => switches.inherit(from, to);
+const copyOrder: Copy = ({ engine }, from, to) => copyPlaces(engine, from, to);
 const copySettings: Copy = async ({ engine }, from, bucket, operation) => {
   const settings = engine.bucketSettings(from);
   if (operation !== 'renameBack')
@@ -70,10 +72,16 @@ export const FOLDER_PROPERTIES: Stored & { readonly settings: FolderProperty } =
   // Columns depend on which records arrive, so each job plans and undoes them with its keys.
   [COLUMNS_BUCKET]: { follows: 'records', backup: 'ownField' },
   [EXPIRY_BUCKET]: { follows: 'nothing', backup: 'team' },
+  // The rows of a duplicate are other records, which its import places.
+  [ORDER_BUCKET]: {
+    follows: { move: true, rename: true, renameBack: true, duplicate: false, copy: copyOrder },
+    backup: 'related',
+    keys: listPageKeys,
+  },
   [PARTS_BUCKET]: {
     follows: { move: false, rename: true, renameBack: true, duplicate: false, copy: copyQuota },
     backup: 'alwaysRelated',
-    key: quotaKey,
+    keys: (_, folder) => [quotaKey(folder)],
   },
   [TITLES_BUCKET]: { follows: 'nothing', backup: 'related', undo: { record: journalingTitle, revert: revertTitles } },
   [SEARCH_BUCKET]: {

@@ -8,9 +8,9 @@ import { isTitleName } from '../../shared/formula/references.ts';
 import { ambiguityOf, reviewFormula, type Review } from '../../shared/formula/review.ts';
 import { columnsNamed } from '../../shared/meaning/columns.ts';
 import { t } from '../../shared/messages/queries.ts';
-import { sortOrderOf } from '../../shared/table/arrangement.ts';
+import { orderOfView } from '../../shared/table/arrangement.ts';
 import { viewsWithTabs } from '../../shared/table/colour-rules.ts';
-import { NAME_COLUMN, type Order } from '../../shared/table/rows.ts';
+import { BY_NAME, MANUAL_ORDER, NAME_COLUMN, type Order } from '../../shared/table/rows.ts';
 
 export interface Criteria {
   readonly specs: readonly ColumnSpec[];
@@ -122,10 +122,11 @@ function findView(views: readonly SavedView[], name: string): SavedView {
 }
 
 /** Like the window, this ignores a deleted column, which cannot change the set of rows. */
-function ordersOf({ sort, groupBy }: SavedView, isKept: (field: string) => boolean): readonly Order[] {
-  const order = sortOrderOf(sort !== undefined && isKept(sort.field) ? sort : null);
+function ordersOf(view: SavedView, isKept: (field: string) => boolean): readonly Order[] {
+  const [{ groupBy }, order] = [view, orderOfView(view, isKept)];
+  const orders = order === MANUAL_ORDER ? [order, BY_NAME] : [order];
   const isGrouped = groupBy !== undefined && groupBy !== order.column && isKept(groupBy);
-  return isGrouped ? [{ column: groupBy, isDown: false }, order] : [order];
+  return isGrouped ? [{ column: groupBy, isDown: false }, ...orders] : orders;
 }
 
 /** The columns of the bucket itself that an expression names. */

@@ -6,8 +6,9 @@ import { key } from '../../base/formats/schemas.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { t } from '../../shared/messages/queries.ts';
 import { naturalOrder, systemLocale } from '../../shared/table/natural-order.ts';
+import { comparePlaces } from '../../shared/table/places.ts';
 import { positionComparator, type SortPosition } from '../../shared/table/row-order.ts';
-import type { Order } from '../../shared/table/rows.ts';
+import { MANUAL_ORDER, type Order } from '../../shared/table/rows.ts';
 
 export interface Ranked {
   readonly key: string;
@@ -26,7 +27,11 @@ const cursor = v.tuple([v.string(), key, v.array(v.tuple([v.number(), v.boolean(
 export function comparatorOf(orders: readonly Order[]): Comparator {
   const locale = systemLocale();
   const compareKeys = naturalOrder(locale);
-  const comparators = orders.map(({ isDown }) => positionComparator(locale, isDown));
+  const comparators = orders.map((order): ReturnType<typeof positionComparator> =>
+    order === MANUAL_ORDER
+      ? (a, b) => comparePlaces(String(a.key), String(b.key))
+      : positionComparator(locale, order.isDown),
+  );
   return (a, b) => {
     for (const [at, compare] of comparators.entries()) {
       const [left, right] = [a.positions[at], b.positions[at]];
@@ -38,16 +43,16 @@ export function comparatorOf(orders: readonly Order[]): Comparator {
 }
 
 /** A merge sort that yields to the event loop. */
-export async function sorted(
-  rows: readonly Ranked[],
+export async function sorted<Row extends Ranked>(
+  rows: readonly Row[],
   compare: Comparator,
   giveWay = createYielder(),
-): Promise<Ranked[]> {
+): Promise<Row[]> {
   await giveWay();
   if (rows.length <= SORTED_AT_ONCE) return rows.toSorted(compare);
   const left = await sorted(rows.slice(0, rows.length >> 1), compare, giveWay);
   const right = await sorted(rows.slice(left.length), compare, giveWay);
-  const merged: Ranked[] = [];
+  const merged: Row[] = [];
   let at = 0;
   for (const row of left) {
     for (let other = right[at]; other !== undefined && compare(other, row) < 0; other = right[(at += 1)])

@@ -23,10 +23,13 @@ import {
   type TableColumn,
 } from '../../shared/table/columns.ts';
 import { computedTextOf, declaredColumn } from '../../shared/table/declared-columns.ts';
+import { type Places, UNPLACED } from '../../shared/table/places.ts';
 import { sortPosition } from '../../shared/table/row-order.ts';
-import { looseRowMatcherOf, matcherOf, NAME_COLUMN, type TableRow } from '../../shared/table/rows.ts';
+import { looseRowMatcherOf, MANUAL_ORDER, matcherOf, NAME_COLUMN, type TableRow } from '../../shared/table/rows.ts';
 import { readSchema } from '../columns/schemas.ts';
 import type { ParsedRecord } from '../records/row-cache.ts';
+import { originsOfRows } from '../row-order/origins.ts';
+import { readPlaces } from '../row-order/pages.ts';
 import { badFormula, KEY_ORDER, unknownColumn, withSuggestion, type Criteria } from './criteria.ts';
 import type { Ranked } from './ranking.ts';
 import { TableSources, type MayRead, type RecordReader } from './table-sources.ts';
@@ -41,6 +44,8 @@ export interface Caller {
 interface ScannedRow {
   readonly record: ParsedRecord;
   readonly row: TableRow;
+  /** Only in the manual order, and if the row has a place. */
+  readonly place?: string | undefined;
 }
 
 export interface Match extends Ranked, ScannedRow {}
@@ -61,6 +66,8 @@ export class QuerySelection {
   readonly warnings = new Map<QueryWarning['code'], string>();
   /** `where` has no result for some row, which is therefore not among the matches. */
   hasSkippedRows = false;
+  readonly #engine: Engine;
+  readonly #bucket: string;
   readonly #criteria: Criteria;
   readonly #readColumns: (bucket: string) => Promise<readonly ColumnSpec[]>;
   readonly #me: Caller['me'];
@@ -77,6 +84,7 @@ export class QuerySelection {
     const filter: ColumnSpec = { field: WHERE, label: WHERE, kind: 'formula', formula: where ?? '' };
     this.sources = new TableSources(engine, bucket, [...specs, filter], reader, { mayRead, stepsMax: STEPS_MAX });
     this.#readColumns = async (other) => (mayRead?.(other) === false ? [] : (await readSchema(engine, other)).columns);
+    [this.#engine, this.#bucket] = [engine, bucket];
     [this.#criteria, this.#me, this.#unseen] = [criteria, me, undeclared];
     const fields = [...(view?.filters ?? []).map(({ field }) => field), ...orders.map(({ column }) => column)];
     this.#observed = new Map(fields.map((field) => [field, undefined]));
@@ -92,6 +100,8 @@ export class QuerySelection {
     // A bad formula fails even in an empty bucket.
     await this.sources.evaluate(() => this.#where({ key: '', values: {} }));
     const words = this.#criteria.view?.search?.trim() ?? '';
+    const isManual = this.#criteria.orders.includes(MANUAL_ORDER);
+    const places = isManual ? await readPlaces(this.#engine, this.#bucket) : undefined;
     // As in the window, similar words match only if no row contains the search words.
     for (const matcher of [matcherOf, looseRowMatcherOf]) {
       let hasWords = words === '';
@@ -99,7 +109,7 @@ export class QuerySelection {
       for await (const rows of tableRows(scan())) {
         if (this.#observe(rows.map(({ row }) => row)) || judge === undefined)
           judge = await this.sources.evaluate(() => this.#newJudge(words, matcher));
-        const results = await this.sources.evaluateEach(rows, judge);
+        const results = await this.sources.evaluateEach(await this.#withPlaces(rows, places), judge);
         hasWords ||= results.some((result) => result !== false);
         const matches: Match[] = [];
         for (const [at, result] of results.entries()) {
@@ -178,6 +188,13 @@ export class QuerySelection {
     return review;
   }
 
+  async #withPlaces(rows: readonly ScannedRow[], places: Places | undefined): Promise<readonly ScannedRow[]> {
+    if (places === undefined || places.size === 0) return rows;
+    const records = rows.map(({ record }) => record);
+    const origins = await originsOfRows(this.#engine, this.#bucket, records);
+    return rows.map((row, at) => ({ ...row, place: places.get(origins[at] ?? '')?.place }));
+  }
+
   /** Samples a field where it first occurs, as the window does. Returns whether a column may have changed. */
   #observe(rows: readonly TableRow[]): boolean {
     this.#hasRows ||= rows.length > 0;
@@ -210,12 +227,13 @@ export class QuerySelection {
       if (isReversed(filter)) this.warnings.set('DOUBTFUL_FILTER', t('emptyRange', { name: column.label }));
       return passes(filterFor(viewer, filter, column), column);
     });
-    const sorted = orders.map(({ column }) => this.#column(column));
-    return ({ record, row }) => {
+    const sorted = orders.map((order) => (order === MANUAL_ORDER ? undefined : this.#column(order.column)));
+    return ({ record, row, place = UNPLACED }) => {
       if (!hasWords(row)) return false;
       const passed = tests.every((test) => test(row)) && this.#where(row);
       if (passed !== true) return passed === false || passed;
-      return { key: row.key, record, row, positions: sorted.map((column) => sortPosition(column, row)) };
+      const positions = sorted.map((column) => (column ? sortPosition(column, row) : { rank: 0, key: place }));
+      return { key: row.key, record, row, positions };
     };
   }
 

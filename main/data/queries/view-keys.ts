@@ -7,7 +7,12 @@ import { QuerySelection, type Caller } from './selection.ts';
 import type { RecordReader } from './table-sources.ts';
 
 /** The JSON of a record's newest version, and that of its other versions. */
-export type RecordVersions = { readonly key: string; readonly json: string; readonly others: readonly string[] };
+export interface RecordVersions {
+  readonly key: string;
+  readonly context: string;
+  readonly json: string;
+  readonly others: readonly string[];
+}
 
 interface ViewKeys {
   /** The records whose newest version matches, in the view's order. */
@@ -32,7 +37,8 @@ export async function viewKeys(
     for await (const record of reader.versions())
       if (record === 'incomplete') isWhole = false;
       else {
-        const parse = (text: string) => toParsedRecord({ key: record.key, text, context: '', siblings: 1 });
+        const { key, context } = record;
+        const parse = (text: string) => toParsedRecord({ key, text, context, siblings: 1 });
         const others = record.others.map(parse);
         for (const other of others) older.add(other);
         yield [parse(record.json), ...others];

@@ -22,7 +22,7 @@ import {
   type RingDoubt,
 } from '../../../p2p/index.ts';
 import { manifestsIn } from '../../base/formats/manifest.ts';
-import { COMMENTS_BUCKET, internalBucket, PEOPLE_BUCKET } from '../../base/formats/internal-buckets.ts';
+import { COMMENTS_BUCKET, internalBucket, ORDER_BUCKET, PEOPLE_BUCKET } from '../../base/formats/internal-buckets.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { expect, unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { ApiError } from '../../contract/api-error.ts';
@@ -43,7 +43,7 @@ import {
 } from './backup-line.ts';
 import { fetchMissed } from '../../base/engine/fetch-missed.ts';
 import { LineIdentity } from './line-identity.ts';
-import { everyKey, requireCompleteListing } from '../../base/engine/every-key.ts';
+import { everyKey, readKeysInGroups, requireCompleteListing } from '../../base/engine/every-key.ts';
 import {
   executeAwaitingOwners,
   executeRequiringAllOwners,
@@ -57,7 +57,7 @@ import type { KeyName } from '../../contract/index.ts';
 import { isLive } from '../../base/formats/versions.ts';
 import { FOLDER_PROPERTIES } from '../../data/folder-properties/properties.ts';
 
-/** Keeps the line of a record with very many comments within the limits of an import. */
+/** Keeps the line of a record with very many comments, or of a table with very many places, within the limits of an import. */
 const RELATED_MAX = 1_000;
 
 export interface ExportChoice {
@@ -107,8 +107,8 @@ export async function* exportLines(
     { names, settings, unasked: only === undefined ? partial : [], isMaybeStale, doubt },
     choice,
   );
-  // `LineIdentity` lists these buckets locally, for each record.
-  for (const bucket of only === undefined ? [] : [IDS_BUCKET, COMMENTS_BUCKET, PEOPLE_BUCKET])
+  // These buckets are listed locally.
+  for (const bucket of only === undefined ? [] : [IDS_BUCKET, COMMENTS_BUCKET, ORDER_BUCKET, PEOPLE_BUCKET])
     if (settings.has(bucket)) await fetchMissed(engine, bucket);
   const { properties, isComplete } = await readProperties(engine, { names, settings, isTeam: only === undefined });
   if (!isComplete && !reading.isTold) choice.onStale?.({});
@@ -161,8 +161,10 @@ async function* bucketLines(
     related: readonly RelatedKey[] = [],
   ): Generator<ExportLine> {
     if (related.some((one) => one.bucket === PARTS_BUCKET)) yield* partsSettings.splice(0);
-    if (own !== undefined || related.length > 0)
-      yield { text: withRelated(settingsLine(bucket, own ?? DEFAULT_SETTINGS), related), kind: 'settings' };
+    if (own === undefined && related.length === 0) return;
+    const text = settingsLine(bucket, own ?? DEFAULT_SETTINGS);
+    for (let at = 0; at === 0 || at < related.length; at += RELATED_MAX)
+      yield { text: withRelated(text, related.slice(at, at + RELATED_MAX)), kind: 'settings' };
   }
   for (const bucket of names.filter((name) => name !== PARTS_BUCKET)) {
     const aliases = isTeam ? [] : await identity.readAliases();
@@ -211,18 +213,21 @@ async function readProperties(
   const keys = openKeys(engine);
   let isComplete = true;
   for (const [folder, related] of properties)
-    for (const [bucket, { backup, key }] of Object.entries(FOLDER_PROPERTIES)) {
+    for (const [bucket, { backup, keys: keysOf }] of Object.entries(FOLDER_PROPERTIES)) {
       if (!settings.has(bucket)) continue;
-      const name = { bucket, key: key?.(folder) ?? folder };
-      if (backup === 'alwaysRelated' && !isInternalBucket(folder)) {
-        // The key has few owners, and their absence must not prevent a backup.
-        const found = await unlessUnreachable(keys.export(name));
-        isComplete &&= found !== undefined && engine.ownersOf(bucket, name.key).length > 0;
-        if (found?.siblings.some(isLive) === true) related.push({ ...name, ...found });
-      } else if (backup === 'related' && !isTeam) {
-        const found = await keys.export(name);
-        if (found.siblings.length > 0) related.push({ ...name, ...found });
-      }
+      const listKeys = async (): Promise<readonly string[]> => (await keysOf?.(engine, folder)) ?? [folder];
+      if (backup === 'alwaysRelated' && !isInternalBucket(folder))
+        for (const key of await listKeys()) {
+          // The key has few owners, and their absence must not prevent a backup.
+          const found = await unlessUnreachable(keys.export({ bucket, key }));
+          isComplete &&= found !== undefined && engine.ownersOf(bucket, key).length > 0;
+          if (found?.siblings.some(isLive) === true) related.push({ bucket, key, ...found });
+        }
+      else if (backup === 'related' && !isTeam)
+        for await (const { key, found } of readKeysInGroups(await listKeys(), (one) =>
+          keys.export({ bucket, key: one }),
+        ))
+          if (found.siblings.length > 0) related.push({ bucket, key, ...found });
     }
   return { properties, isComplete };
 }

@@ -11,6 +11,7 @@ import { contentType, integer, key, list, optional, userBucket } from '../../bas
 import { DEFAULT_CONTENT_TYPE } from '../../base/formats/values.ts';
 import { parseRecordId } from '../../shared/record-id.ts';
 import { t } from '../../shared/messages/exports.ts';
+import { ROW_INDEX_MAX } from '../../shared/table/places.ts';
 import { messageOf } from '../../shared/message-of.ts';
 import { folderTitleSchema } from '../../data/folders/validation.ts';
 import { hashOfParts } from '../../base/formats/versions.ts';
@@ -35,6 +36,8 @@ const fileSchema = v.object({
   key: optional(key),
   /** A row's text in the title column, by which links can name it. */
   title: optional(v.string()),
+  /** A row's index in the manual order of its table. */
+  rowIndex: optional(integer(0, ROW_INDEX_MAX)),
   /** Default: `impliedType(path)`. */
   type: optional(
     v.pipe(

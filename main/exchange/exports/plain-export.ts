@@ -26,6 +26,7 @@ import { keyId } from '../../shared/same-key.ts';
 import { bodyColumn, titleColumn } from '../../shared/columns/roles.ts';
 import { titleCell } from '../../shared/meaning/rows.ts';
 import { bodyFieldOf } from '../../shared/merge/body-field.ts';
+import { byIndex } from '../../shared/table/places.ts';
 import { isStoredName } from '../sheets/key-cells.ts';
 
 /** Its path is distinct from all others under case folding. */
@@ -63,6 +64,7 @@ export class PlainExport {
   readonly #giveWay = createYielder();
   readonly #usesTitles: boolean;
   readonly #schemas = new Map<string, TableSchema>();
+  readonly #rowIndexes = new Map<string, ReadonlyMap<string, number> | undefined>();
   #hasStoredNames = false;
   #needsManifest: boolean;
 
@@ -132,6 +134,7 @@ export class PlainExport {
     }
     // A move takes the columns away from the listed bucket, so they are read first.
     for (const bucket of listed.keys()) this.#schemas.set(bucket, await this.#source.schema(bucket));
+    for (const bucket of listed.keys()) this.#rowIndexes.set(bucket, await this.#source.rowIndexes?.(bucket));
     for (const [bucket, keys] of listed) {
       const columns = this.#columnsOf(bucket);
       const hasRoles = (titleColumn(columns) ?? bodyColumn(columns)) !== undefined;
@@ -301,7 +304,8 @@ export class PlainExport {
     const path = this.#claimTable(layout, placed, columns);
     if (path === undefined) return;
     const { records = [], changedMs = 0 } = this.#tables.get(placed) ?? {};
-    const table = await this.#source.table(placed.bucket, records.sort(), this.#usesTitles);
+    const ordered = records.sort().sort(byIndex(this.#rowIndexes.get(placed.bucket) ?? new Map()));
+    const table = await this.#source.table(placed.bucket, ordered, this.#usesTitles);
     if (typeof table === 'string') this.#missing.push(`${path}: ${REASONS[table]}`);
     else
       yield { path, modifiedMs: changedMs || this.#source.clock.wallMs(), content: this.#derivedStream(path, table) };
@@ -326,6 +330,7 @@ export class PlainExport {
   async *#versions(layout: Layout, { bucket, root }: PlacedBucket, placed: PlacedKey, all: readonly Version[]): Files {
     const { key, title } = placed;
     const ids = this.#ids.get(keyId({ bucket, key }));
+    const rowIndex = this.#rowIndexes.get(bucket)?.get(key);
     let isExported = false;
     for (const [at, version] of all.entries()) {
       const { contentType, writtenAt } = version;
@@ -340,6 +345,7 @@ export class PlainExport {
         ...(root + key !== path && { key }),
         ...(contentType !== impliedType(path) && { type: contentType }),
         ...(at > 0 ? { role: 'copy' as const } : ids && { ids }),
+        ...(rowIndex !== undefined && { rowIndex }),
         ...(relinked !== undefined && relinked.links.length > 0 && { links: relinked.links }),
       };
       this.#needsManifest ||= Object.keys(facts).length > 0 || version.needsManifest === true;

@@ -13,7 +13,7 @@ import { doubtAboutBuckets } from '../../base/engine/unheard.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { listIndexPages, requireCompleteListing } from '../../base/engine/every-key.ts';
 import { fetchMissed } from '../../base/engine/fetch-missed.ts';
-import { TITLES_BUCKET } from '../../base/formats/internal-buckets.ts';
+import { ORDER_BUCKET, TITLES_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
 import { type Keys, openKeys } from '../../base/engine/keys.ts';
 import type { Files } from '../../data/files/files.ts';
@@ -80,6 +80,8 @@ export interface ExportSource {
   /** Call this after reading the listed keys. */
   moved(): AsyncIterable<MovedNote>;
   schema(bucket: string): Promise<TableSchema>;
+  /** The index of each row in the bucket's manual order, by key. Empty if the bucket has none. */
+  rowIndexes?(bucket: string): Promise<ReadonlyMap<string, number>>;
   /** The permanent ids, which link columns and labels hold. */
   ids(): AsyncIterable<{ readonly id: string; readonly name: KeyName }>;
   /** These records as CSV, or the reason why there is none. */
@@ -228,6 +230,12 @@ export class TeamSource implements ExportSource {
 
   schema(bucket: string): Promise<TableSchema> {
     return readSchema(this.#team.engine, bucket, { withQuorum: true });
+  }
+
+  async rowIndexes(bucket: string): Promise<ReadonlyMap<string, number>> {
+    await this.#update(ORDER_BUCKET);
+    const { readRowIndexes } = await import('../../data/row-order/ordered-rows.ts');
+    return (await this.#orOffline(readRowIndexes(this.#team.engine, bucket, this.#signal))) ?? new Map();
   }
 
   async *ids(): ReturnType<ExportSource['ids']> {

@@ -156,6 +156,7 @@ export class PlanWriter {
       ...this.#pastOf(item, file, name),
       ...(item.ids && { ids: item.ids }),
       ...(item.exported && { exported: item.exported }),
+      ...(item.rowIndex !== undefined && { rowIndex: item.rowIndex }),
     });
   }
 

@@ -31,6 +31,8 @@ export interface ValueStep extends KeyName {
   readonly formerHash?: string;
   readonly ids?: readonly string[];
   readonly exported?: ExportedVersion;
+  /** See `ValueItem.rowIndex`. */
+  readonly rowIndex?: number;
   readonly content: { readonly offset: number } | { readonly path: string; readonly stamp: string };
 }
 

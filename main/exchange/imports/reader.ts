@@ -60,6 +60,8 @@ export interface ValueItem {
   /** Permanent ids that the key had in another team. */
   readonly ids?: readonly string[];
   readonly exported?: ExportedVersion;
+  /** A row's index in the manual order of its table. Only a new row takes it. */
+  readonly rowIndex?: number | undefined;
 }
 
 /** The version that an export of Ringleaf wrote to a file, which may have been edited since. */

@@ -33,6 +33,7 @@ import { relink } from '../../data/links/relink.ts';
 import { isLive } from '../../base/formats/versions.ts';
 import { beginBucket } from '../../data/folders/everywhere.ts';
 import type { Revival } from '../../data/moves/index.ts';
+import { RowAppender } from '../../data/row-order/appender.ts';
 import { dotsOf, entryOf, type JournalEntry, type UndoJournal, type WriteEntry } from '../../data/undo/journal.ts';
 import { declareColumns } from '../../data/undo/journaling.ts';
 import { refuseLater } from '../../data/undo/steps.ts';
@@ -127,6 +128,8 @@ class Run {
   /** Steps whose record is no longer at their key. Another record there must not get their ids. */
   readonly #elsewhere = new WeakSet<ValueStep>();
   readonly #revived = new WeakSet<ValueStep>();
+  /** By bucket. */
+  readonly #appenders = new Map<string, RowAppender>();
   readonly #begunBuckets = new Set<string>();
   /** Journalled writes that an interrupted run may or may not have made, by position. */
   readonly #pending = new Map<number, WriteEntry>();
@@ -231,6 +234,7 @@ class Run {
       ? (await read()).write()
       : withHeldTargets(team.engine.keyOrder, steps, read));
     await this.#bases?.save();
+    for (const appender of this.#appenders.values()) await appender.save();
     return dryRun ? results : this.#withIds(steps, results);
   }
 
@@ -293,7 +297,9 @@ class Run {
     const { step } = file;
     const pending = step.isSibling ? undefined : this.#pending.get(step.at);
     // The interrupted run made this write, or somebody has edited the key since. Neither is replaced.
-    if (pending !== undefined && pending.dots !== dotsOf((await this.#keys.read(keyNameOf(pending))).siblings)) {
+    const now = pending && (await this.#keys.read(keyNameOf(pending)));
+    if (pending !== undefined && now !== undefined && pending.dots !== dotsOf(now.siblings)) {
+      this.#place(step, pending, now.context);
       await this.#bases?.setWritten(step, pending, (base) => file.hashesAfter(base));
       return resultOf(pending);
     }
@@ -428,6 +434,7 @@ class Run {
         ...(context !== '' && { context }),
         ...(marks && { past: marks }),
       });
+      this.#place(file.step, entry, past);
       await this.#setBase(file, { bucket, key, past });
       return resultOf(entry);
     } catch (error) {
@@ -445,6 +452,14 @@ class Run {
     const writtenAt = before.length === 0 ? fileDateOf(modifiedMs, job.startedAt) : undefined;
     if (writtenAt === undefined || team.engine.bucketSettings(bucket).resolution === 'lww') return writeId;
     return withLastChange(writeId, { writeId, writtenBy: team.self, writtenAt });
+  }
+
+  #place({ rowIndex: index }: ValueStep, entry: WriteEntry, context: string): void {
+    if (index === undefined || this.#options.dryRun || resultOf(entry) !== 'added') return;
+    const { bucket, key } = entry;
+    const appender = this.#appenders.get(bucket) ?? new RowAppender(this.#options.team, bucket);
+    this.#appenders.set(bucket, appender);
+    appender.add({ key, context, index });
   }
 
   async #setBase(file: ImportedFile, record: Sighting): Promise<void> {

@@ -40,6 +40,7 @@ export class CopySelection {
   readonly #source: TeamSource;
   readonly #signal: AbortSignal;
   readonly #ids = new Map<string, string[]>();
+  #rowIndexes: ReadonlyMap<string, number> = new Map();
   #hasRecords = false;
   #mayLackAttachments = false;
 
@@ -65,6 +66,7 @@ export class CopySelection {
       this.#signal.throwIfAborted();
       if (name.bucket === bucket) this.#ids.set(name.key, [...(this.#ids.get(name.key) ?? []), id]);
     }
+    this.#rowIndexes = await this.#source.rowIndexes(bucket);
     const names = [...weights.keys()].map((key) => ({ bucket, key }));
     yield* this.#read(names, ({ key }) => weights.get(key) ?? UNSIZED_BYTES, false);
     for await (const { name, listedAs = name } of this.#source.moved())
@@ -121,6 +123,7 @@ export class CopySelection {
       contentType,
       content: { path: key, size, modifiedMs: undefined, chunks },
       ...(ids && { ids }),
+      rowIndex: isLinked ? undefined : this.#rowIndexes.get(key),
     };
   }
 

@@ -24,6 +24,8 @@ import type { Caller } from '../../data/queries/selection.ts';
 import { TableSources, type MayRead, type RecordReader } from '../../data/queries/table-sources.ts';
 import { isJsonFile } from '../../data/queries/row-reader.ts';
 import { type RecordVersions, viewKeys } from '../../data/queries/view-keys.ts';
+import { byIndex } from '../../shared/table/places.ts';
+import { readRowIndexes } from '../../data/row-order/ordered-rows.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { BASE_HEADING, ExportBases } from './changes/export-base.ts';
 import { ExportColumns } from './columns/export-columns.ts';
@@ -76,7 +78,7 @@ interface StoredRecord {
 export interface TableExport extends Partial<Caller> {
   /** The id or name of a saved view, which replaces `only`. */
   readonly view?: string;
-  /** Exports only these keys, in this order. */
+  /** Exports only these keys, in this order. Default: all, in the manual order if the table has one. */
   readonly only?: readonly string[];
   /** Names rows and linked rows by their current titles instead of their keys. */
   readonly titles?: boolean | undefined;
@@ -140,6 +142,7 @@ export async function exportTable(
       if (json !== undefined)
         yield {
           key: name.key,
+          context: found.context,
           json,
           others: others.filter((other) => other !== json),
           hasConflict: hasConflict(live, found),
@@ -200,9 +203,10 @@ export async function exportTable(
     view === undefined
       ? { keys: only, disputed: [] }
       : await viewKeys(engine, bucket, criteria, { ...reader, versions: () => recordsOf(bucket) }, { me, mayRead });
+  const order = keys === undefined && { compare: byIndex(await readRowIndexes(engine, bucket)) };
   for await (const { key, name, found } of everyNote(
     engine,
-    { ...listing, onListed: keyCells.addListed },
+    { ...listing, ...order, onListed: keyCells.addListed },
     read,
     keys,
     mayRead,
@@ -255,7 +259,7 @@ function checkSize(rows: number, columns: number, bytes: number): void {
     );
 }
 
-interface Listing extends Pick<Walk<unknown>, 'bucket' | 'acceptsStale' | 'onAway'> {
+interface Listing extends Pick<Walk<unknown>, 'bucket' | 'acceptsStale' | 'onAway' | 'compare'> {
   /** Called for each key of the bucket, if only some keys are read. */
   readonly onListed?: (key: string) => void;
 }

@@ -31,6 +31,7 @@ import { PATCH_CALLS } from '../../data/patches/calls.ts';
 import { QUERY_CALLS } from '../../data/queries/calls.ts';
 import { RECORD_CALLS, type RecordsHost } from '../../data/records/calls.ts';
 import { REMINDER_CALLS, type RemindersHost } from '../../data/reminders/calls.ts';
+import { ROW_ORDER_CALLS } from '../../data/row-order/calls.ts';
 import { SEARCH_CALLS, type SearchHost } from '../../data/search/calls.ts';
 import { SHEET_CALLS, type SheetsHost } from '../../exchange/sheets/calls.ts';
 import { STATUS_CALLS, type StatusHost } from '../status/calls.ts';
@@ -82,6 +83,7 @@ const DECLARED = {
   ...COUNT_CALLS,
   ...COLUMN_CALLS,
   ...QUERY_CALLS,
+  ...ROW_ORDER_CALLS,
   ...FOLDER_CALLS,
   ...EXPIRY_CALLS,
   ...REMINDER_CALLS,

@@ -63,11 +63,12 @@ import { Emptyings } from '../../data/trash/emptyings.ts';
 import { purgeEmptiedText } from '../../data/trash/purges.ts';
 import { ReceivedMarkers } from '../../data/trash/received-markers.ts';
 import { AutoMerge } from '../../data/records/auto-merge.ts';
+import { parsePageKey } from '../../data/row-order/pages.ts';
 import { RowCache } from '../../data/records/row-cache.ts';
 import type { Engine, TeamCredentials } from '../../base/engine/engine.ts';
 import { openKeys } from '../../base/engine/keys.ts';
 import { withSteps } from '../../base/engine/steps.ts';
-import { EXPIRY_BUCKET, TITLES_BUCKET } from '../../base/formats/internal-buckets.ts';
+import { EXPIRY_BUCKET, ORDER_BUCKET, TITLES_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { type OpenTeam, openTeam, type TeamInit } from '../../team/open-team.ts';
 import { PhoneOrders, type PhoneSource } from '../../team/reports/phone-orders.ts';
 import { TEAM_SETTINGS, TeamTitle } from '../../team/title.ts';
@@ -149,6 +150,12 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
   for (const source of [COLUMNS_BUCKET, EXPIRY_BUCKET])
     scope.onStop(engine.onKeyChange(source, (bucket) => scope.emit({ type: 'schema', bucket })));
   scope.onStop(engine.onKeyChange(TITLES_BUCKET, (bucket) => scope.emit({ type: 'title', bucket })));
+  scope.onStop(
+    engine.onKeyChange(ORDER_BUCKET, (key) => {
+      const page = parsePageKey(key);
+      if (page !== undefined) scope.emit({ type: 'order', bucket: page.table, page: page.id });
+    }),
+  );
   parts.folderMoves.deletions.announce(scope);
   scope.onStop(parts.switches.onChange((bucket) => scope.emit({ type: 'schema', bucket })));
   const feed = new Feed(scope, { engine: marking, ownership: team.membership.ownership, log: store.changes });

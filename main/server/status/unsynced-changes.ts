@@ -2,10 +2,17 @@
 import { COLUMNS_BUCKET, type HereOnlyWrite, isInternalBucket } from '../../../p2p/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { unlessRefused } from '../../base/engine/outcomes.ts';
-import { COMMENTS_BUCKET, EXPIRY_BUCKET, SEARCH_BUCKET, TITLES_BUCKET } from '../../base/formats/internal-buckets.ts';
+import {
+  COMMENTS_BUCKET,
+  EXPIRY_BUCKET,
+  ORDER_BUCKET,
+  SEARCH_BUCKET,
+  TITLES_BUCKET,
+} from '../../base/formats/internal-buckets.ts';
 import type { UnsyncedChange, UnsyncedChanges } from '../../contract/device/closing.ts';
 import { parseThreadKey } from '../../data/comments/thread-format.ts';
 import { findRecord } from '../../data/ids/ids.ts';
+import { parsePageKey } from '../../data/row-order/pages.ts';
 import { keyId, keyNameOf } from '../../shared/same-key.ts';
 
 const LISTED_MAX = 100;
@@ -45,5 +52,8 @@ function changeOf({ ref: { bucket, key }, effect }: HereOnlyWrite): Change | und
   if (effect !== 'edit' && effect !== 'deletion') return undefined;
   if (KEYED_BY_FOLDER.has(bucket)) return { kind: 'folder', bucket: key, key: '' };
   if (bucket === COMMENTS_BUCKET) return parseThreadKey(key);
+  // Other places belong to new rows, which count themselves.
+  const page = bucket === ORDER_BUCKET ? parsePageKey(key) : undefined;
+  if (page?.isMove === true) return { kind: 'folder', bucket: page.table, key: '' };
   return isInternalBucket(bucket) ? undefined : { kind: effect, bucket, key };
 }

@@ -81,7 +81,10 @@ function tasksTable(): TableSchema {
         onDone: [{ field: t('status'), value: t('done') }],
       }),
     ],
-    views: [{ id: 'board', name: t('board'), layout: 'board', by: t('status'), colours }, allView(colours)],
+    views: [
+      { id: 'board', name: t('board'), layout: 'board', by: t('status'), rowOrder: 'manual', colours },
+      allView(colours),
+    ],
   };
 }
 

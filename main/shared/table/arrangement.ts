@@ -2,7 +2,7 @@
 import type { SavedView, ViewFilter } from '../../contract/data/tables.ts';
 import type { ColumnFilter } from './column-filter.ts';
 import type { TableColumn } from './columns.ts';
-import { BY_NAME, NAME_COLUMN, type Order } from './rows.ts';
+import { BY_NAME, MANUAL_ORDER, NAME_COLUMN, type Order } from './rows.ts';
 
 export type Layout = SavedView['layout'];
 
@@ -12,8 +12,10 @@ export type Arrangement = { readonly layout: Layout } & {
     SavedView[Name]
   > | null;
 };
+type Sorting = Pick<Arrangement, 'sort' | 'rowOrder'>;
 export type Property = keyof Arrangement;
 
+/** The arrangement of "All". */
 export const DEFAULT_ARRANGEMENT: Arrangement = {
   layout: 'table',
   by: null,
@@ -23,6 +25,7 @@ export const DEFAULT_ARRANGEMENT: Arrangement = {
   search: null,
   filters: null,
   sort: null,
+  rowOrder: 'manual',
   groupBy: null,
   fields: null,
 };
@@ -41,14 +44,14 @@ export function pickArrangement(arrangement: Arrangement, properties: readonly P
 /** A saved view without the settings that these columns cannot apply. The saved view keeps those settings. */
 export function arrangementOf(view: SavedView, columns: readonly KnownColumn[]): Arrangement {
   const has = (field: string): boolean => field === NAME_COLUMN || columns.some(({ name }) => name === field);
-  const { layout, by, search = '', filters = [], sort, groupBy, fields } = view;
+  const { layout, by, search = '', filters = [], groupBy, fields } = view;
   return {
     layout,
     by: by ?? null,
     ...calendarSettings(view),
     search: search.trim() || null,
     filters: viewFilters(columnFilters(filters.filter((filter) => isApplicable(filter, columns)))),
-    sort: sort !== undefined && has(sort.field) ? sortOf(sortOrderOf(sort)) : null,
+    ...sortingOf(orderOfView(view, has)),
     groupBy: groupBy !== undefined && has(groupBy) ? groupBy : null,
     fields: fields?.filter(has) ?? null,
   };
@@ -96,10 +99,18 @@ export function columnFilters(filters: Arrangement['filters']): ReadonlyMap<stri
   );
 }
 
-export function sortOf({ column, isDown }: Order): Arrangement['sort'] {
-  return column === NAME_COLUMN && !isDown ? null : { field: column, descending: isDown };
+export function sortingOf({ column, isDown }: Order): Sorting {
+  if (column === MANUAL_ORDER.column) return { sort: null, rowOrder: 'manual' };
+  return { sort: column === NAME_COLUMN && !isDown ? null : { field: column, descending: isDown }, rowOrder: null };
 }
 
-export function sortOrderOf(sort: Arrangement['sort']): Order {
-  return sort === null ? BY_NAME : { column: sort.field, isDown: sort.descending };
+/** `sort` takes precedence, because release 0.10 sets it without removing `rowOrder`. */
+export function sortOrderOf({ sort, rowOrder }: Sorting): Order {
+  if (sort !== null) return { column: sort.field, isDown: sort.descending };
+  return rowOrder === 'manual' ? MANUAL_ORDER : BY_NAME;
+}
+
+/** Ignores the sort by a column that the table no longer has. */
+export function orderOfView({ sort, rowOrder }: SavedView, hasColumn: (field: string) => boolean): Order {
+  return sortOrderOf({ sort: sort !== undefined && hasColumn(sort.field) ? sort : null, rowOrder: rowOrder ?? null });
 }

@@ -31,12 +31,14 @@ type Values = Readonly<Record<string, unknown>>;
 export const NAME_COLUMN = '';
 
 export interface Order {
-  /** `NAME_COLUMN`, or the name of a field. */
+  /** `NAME_COLUMN`, the name of a field, or that of `MANUAL_ORDER`. */
   readonly column: string;
   readonly isDown: boolean;
 }
 
 export const BY_NAME: Order = { column: NAME_COLUMN, isDown: false };
+/** The order in which the rows were added or moved. */
+export const MANUAL_ORDER: Order = { column: '\0place', isDown: false };
 
 /** Returns `undefined` if the JSON is not a record, such as an array or an object with duplicate names. */
 export function toTableRow(record: RecordRow): TableRow | undefined {

@@ -4,6 +4,7 @@ import { titleColumn } from '../../../main/shared/columns/roles.ts';
 import { guessContentType } from '../../../main/shared/content-type.ts';
 import { withField } from '../../../main/shared/fields/record.ts';
 import { storedTitle } from '../../../main/shared/meaning/rows.ts';
+import { appendRow } from '../../client/append-row.ts';
 import { displayMessageOf, type Client } from '../../client/client.ts';
 import { bucketOfTyped } from '../../client/folder-names.ts';
 import { freeKey } from '../../client/free-key.ts';
@@ -74,6 +75,7 @@ export async function saveItem(client: Client, name: KeyName, kind: KeyKind, val
     contentType: newKeyContentType(kind, guessContentType(name.key)),
     ...(context !== '' && siblings.every(({ deleted }) => deleted) && { context }),
   });
+  if (kind === 'record') appendRow(client, name);
 }
 
 export async function columnsOf(client: Client, bucket: string): Promise<readonly ColumnSpec[]> {

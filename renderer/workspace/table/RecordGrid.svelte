@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The grid of a table. The DOM focus stays on the grid, while keyboard and pointer move the active cell. */
-  import { SearchX } from '@lucide/svelte';
+  import { ArrowDown, ArrowUp, SearchX } from '@lucide/svelte';
   import { tick, untrack } from 'svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
@@ -16,9 +16,19 @@
   import KeyMenu from '../folders/KeyMenu.svelte';
   import { itemMenu } from '../menus/item-menu.ts';
   import NewRow from './NewRow.svelte';
+  import { t as orderText } from './order/messages.ts';
+  import RowDrag from './order/RowDrag.svelte';
   import RecordRow from './RecordRow.svelte';
   import TableHead from './TableHead.svelte';
-  import { isGroup, keyOfLine, lineOfRow, buildGridLines, rowOfLine, type Line } from './views/groups/grid-lines.ts';
+  import {
+    groupOfRow,
+    isGroup,
+    keyOfLine,
+    lineOfRow,
+    buildGridLines,
+    rowOfLine,
+    type Line,
+  } from './views/groups/grid-lines.ts';
   import SumRow from './views/groups/SumRow.svelte';
   import { InputMethod } from './cells/input-method.ts';
   import { TypeAhead } from './cells/type-ahead.ts';
@@ -45,7 +55,7 @@
   const commands = getColumnCommands();
 
   const uid = $props.id();
-  const { table, selection: mark, editing } = untrack(() => session);
+  const { table, selection: mark, editing, rowMoves } = untrack(() => session);
   const { bucket } = table;
   /** The header stays visible without matches, because it holds the filter popover. */
   const hasNoMatches = $derived(table.shown.length === 0 && table.rows.length > 0);
@@ -156,10 +166,37 @@
         remove: () => records.delete(false),
         extras: [
           records.count > 1 && { id: 'change', needs: 'editor', label: t('changeAll'), run: () => records.change() },
+          canMove(-1) && {
+            id: 'move-up',
+            needs: 'editor',
+            icon: ArrowUp,
+            label: orderText('moveUp'),
+            run: () => moveRow(-1),
+          },
+          canMove(1) && {
+            id: 'move-down',
+            needs: 'editor',
+            icon: ArrowDown,
+            label: orderText('moveDown'),
+            run: () => moveRow(1),
+          },
         ],
       },
     ),
   );
+
+  function canMove(by: number): boolean {
+    if (!table.isManual || records.count !== 1 || mark.index < 0) return false;
+    const { from, rows } = groupOfRow(table.shown, table.groups, mark.index);
+    return rows[mark.index - from + by] !== undefined;
+  }
+
+  /** Moves the active row by one within its group. */
+  function moveRow(by: number): void {
+    if (mark.row === undefined) return;
+    mark.set(mark.index, mark.column);
+    void rowMoves.step(mark.row, groupOfRow(table.shown, table.groups, mark.index).rows, by);
+  }
 
   /** Prepares the context menu. A click inside the selection keeps it, and any other click selects that cell. */
   function selectForMenu(target: Element): boolean {
@@ -230,9 +267,11 @@
     if (input?.dispatchEvent(copy) === false) event.preventDefault();
   }
 
-  /** The keys - and + begin a typed number, so a count changes with Alt and an arrow. */
-  function handleAltKey({ key }: KeyboardEvent): boolean {
-    if (!app.isReader && (key === 'ArrowUp' || key === 'ArrowDown')) records.addToCount(key === 'ArrowUp' ? 1 : -1);
+  /** The keys - and + begin a typed number, so a count changes with Alt and an arrow. With Shift, the row moves. */
+  function handleAltKey({ key, shiftKey }: KeyboardEvent): boolean {
+    const isEditingArrow = !app.isReader && (key === 'ArrowUp' || key === 'ArrowDown');
+    if (isEditingArrow && shiftKey) moveRow(key === 'ArrowUp' ? -1 : 1);
+    else if (isEditingArrow) records.addToCount(key === 'ArrowUp' ? 1 : -1);
     else if (key === 'Enter') activeCell()?.querySelector<HTMLElement>('[data-opens]')?.click();
     else return false;
     return true;
@@ -365,7 +404,8 @@
     const cell = cellAt(event);
     isTappedAgain = cell !== null && cell === activeCell();
     if (cell !== null && editing.commit()) mark.set(...positionOf(cell), event.shiftKey);
-    isDragging = cell !== null && event.button === 0 && editing.typed === null;
+    const isOnHandle = event.target instanceof Element && event.target.matches('[data-handle]');
+    isDragging = cell !== null && !isOnHandle && event.button === 0 && editing.typed === null;
     // Prevents Shift-click from selecting text.
     if (!event.shiftKey) return;
     event.preventDefault();
@@ -441,6 +481,8 @@
     style:--row-height={`${ROW_PX}px`}
     style:--visible-width={visiblePx === 0 ? '100vw' : `${visiblePx}px`}
     style:--columns={tracks.join(' ')}
+    data-place="rows"
+    data-drag-scrolls="vertically"
     data-testid="table-grid"
     {onkeydown}
     {onscroll}
@@ -499,6 +541,7 @@
             {/if}
           </div>
         {/each}
+        <RowDrag {session} {scroller} rowPx={ROW_PX} />
       </div>
       {#if !app.isReader}
         <NewRow
@@ -528,6 +571,7 @@
       {/if}
     </div>
   </div>
+  <p class="visually-hidden" role="status" data-testid="row-moved">{rowMoves.announcement}</p>
   {#if hasNoMatches}
     <EmptyState title={t('noMatch')} text={t('noMatchText', { count: table.rows.length })}>
       {#snippet icon()}<SearchX />{/snippet}

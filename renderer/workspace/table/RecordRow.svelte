@@ -17,6 +17,7 @@
   import RuleMark from './colours/RuleMark.svelte';
   import { tintOf } from './colours/tints.ts';
   import { t } from './messages.ts';
+  import { t as orderText } from './order/messages.ts';
   import { indexesOf } from './model/viewport.ts';
 
   interface Props {
@@ -112,6 +113,16 @@
         {#if isEdited}
           {@render editor(column.label, true)}
         {:else}
+          {#if table.isManual && !app.isReader}
+            <!-- The handle is for pointers only. The grid has a shortcut and menu items that move a row. -->
+            <span
+              class="handle"
+              title={orderText('drag')}
+              aria-hidden="true"
+              data-handle={row.key}
+              data-testid="row-handle"
+            ></span>
+          {/if}
           <a href={hrefOf({ screen: 'keys', bucket, key: row.key })} tabindex="-1" {title} data-testid="record-name">
             {title}
           </a>
@@ -272,14 +283,27 @@
     background: inherit;
     font-weight: var(--weight-medium);
   }
-  .name a:first-child {
+  /* The handle lies in the cell's padding. */
+  .handle {
+    flex: none;
+    align-self: stretch;
+    width: var(--space-3);
+    margin-inline: calc(-1 * var(--space-3)) calc(-1 * var(--space-2));
+    cursor: grab;
+  }
+  .row:hover .handle,
+  .active .handle {
+    padding: calc((var(--row-height) - 13px) / 2) 1px calc((var(--row-height) - 13px) / 2) 3px;
+    background: radial-gradient(circle, var(--text-muted) 1px, transparent 1.4px) 0 0 / 4px 4px content-box;
+  }
+  .name a:not(.mark) {
     overflow: hidden;
     color: var(--text);
     text-decoration: none;
     text-overflow: ellipsis;
     unicode-bidi: plaintext;
   }
-  .name a:first-child:hover {
+  .name a:not(.mark):hover {
     color: var(--accent);
     text-decoration: underline;
   }

@@ -8,7 +8,7 @@
   import { fittingWidth, type Column } from './columns.ts';
   import type { FolderView } from './folder-view.svelte.ts';
   import type { RecordTable } from './record-table.svelte.ts';
-  import { NAME_COLUMN } from '../../../main/shared/table/rows.ts';
+  import { MANUAL_ORDER, NAME_COLUMN } from '../../../main/shared/table/rows.ts';
   import { shortcutKey } from '../../ui/keyboard/shortcut-key.ts';
   import ColumnFilterButton from './ColumnFilterButton.svelte';
   import { getColumnCommands } from './heading/column-commands.svelte.ts';
@@ -192,6 +192,7 @@
           (isOpen) => (menuOf = isOpen ? column.name : menuOf === column.name ? null : menuOf)
         }
         onSort={(isDown) => sort(column.name, place, isDown)}
+        onClearSort={() => sort(MANUAL_ORDER.column, place, false)}
         onLeave={() => void restoreFocus(column.name)}
       />
       <!-- The resize handle is for pointers only. The button has keyboard shortcuts for resizing. -->

@@ -13,6 +13,7 @@ import { isRowLocked, withContextOf, withRowFields, type UnsavedCell } from '../
 import {
   BY_NAME,
   looseRowMatcherOf,
+  MANUAL_ORDER,
   matcherOf,
   toTableRow,
   type Order,
@@ -27,6 +28,8 @@ import {
   type RowGroup,
 } from '../../../main/shared/table/row-order.ts';
 import { systemLocale } from '../../../main/shared/table/natural-order.ts';
+import { comparePlaces } from '../../../main/shared/table/places.ts';
+import { RowPlaces, type PlacesClient } from './order/row-places.ts';
 import { RowColours } from './colours/row-colours.svelte.ts';
 import { countAttached } from './model/attachments.ts';
 import { TableColumns } from './model/table-columns.svelte.ts';
@@ -57,7 +60,8 @@ const SLICE_MS = 6;
 /** Batches the display of saved rows, because a bulk edit saves many and each update scans the whole table. */
 const SETTLED_PAUSE_MS = 50;
 
-export type TablePorts = SchemaPorts & LinkPorts & { readonly clock: Pick<App['clock'], 'nowMs'> };
+export type TablePorts = SchemaPorts &
+  LinkPorts & { readonly client: PlacesClient; readonly clock: Pick<App['clock'], 'nowMs'> };
 
 interface Grouped {
   readonly rows: readonly TableRow[];
@@ -70,6 +74,7 @@ export class RecordTable {
   readonly schema: FolderSchema;
   readonly links: LinkedRecords;
   readonly colours: RowColours;
+  readonly places: RowPlaces;
   readonly #computed: ComputedCells;
   readonly #columns: TableColumns;
   readonly #ports: TablePorts;
@@ -77,7 +82,8 @@ export class RecordTable {
 
   /** In sort order, except that an edited row keeps its position. */
   rows = $state.raw<readonly TableRow[]>([]);
-  #order = $state.raw<Order>(BY_NAME);
+  #order = $state.raw<Order>(MANUAL_ORDER);
+  readonly isManual = $derived(this.#order.column === MANUAL_ORDER.column);
   #filter = $state('');
   /** Keyed by column name. */
   #columnFilters = $state.raw<ReadonlyMap<string, ColumnFilter>>(new Map());
@@ -134,10 +140,11 @@ export class RecordTable {
 
   constructor(ports: TablePorts, bucket: string, settings: ViewSettings = {}) {
     this.#ports = ports;
-    this.#order = settings.order ?? BY_NAME;
+    this.#order = settings.order ?? MANUAL_ORDER;
     this.bucket = bucket;
     this.schema = new FolderSchema(ports, bucket);
     this.links = new LinkedRecords(ports);
+    this.places = new RowPlaces(ports.client, bucket, () => this.#sortByPlaces());
     // Reading the clock makes TODAY() follow midnight.
     const day = (): string => (void ports.clock.nowMs, today());
     this.#computed = new ComputedCells(this.schema, this.links, day);
@@ -148,6 +155,7 @@ export class RecordTable {
       ports.onReconnect(() => void this.reload()),
       $effect.root(() => this.#followColumns()),
       () => this.links.close(),
+      () => this.places.close(),
     ];
     void this.reload();
   }
@@ -177,7 +185,7 @@ export class RecordTable {
     const read = { rows: [] as TableRow[], others: 0, files: [] as string[], partial: new Set<number>() };
     this.loading = true;
     const fetchPage = (limit: number, after?: string): Promise<RecordPage> =>
-      this.#ports.client.rows({ bucket: this.bucket, limit, ...(after !== undefined && { after }) });
+      this.#ports.client.rows({ bucket: this.bucket, limit, origins: true, ...(after !== undefined && { after }) });
     try {
       for (
         let requested: Promise<RecordPage> | undefined = this.#withColumns(fetchPage(FIRST_ROWS), load);
@@ -195,6 +203,7 @@ export class RecordTable {
         requested?.catch(() => undefined);
         const rows = await parseInSlices(page.rows, this.#columns.computedText);
         if (load !== this.#load) return;
+        this.places.noteOrigins(page.rows);
         read.rows.push(...rows);
         read.others += page.others + page.rows.length - rows.length;
         read.files.push(...(page.files ?? []));
@@ -214,10 +223,10 @@ export class RecordTable {
     }
   }
 
-  /** Waits for the columns and the formulas too, so that the first rows appear complete. */
+  /** Waits for the columns, the formulas and the places too, so that the first rows appear complete. */
   async #withColumns(page: Promise<RecordPage>, load: number): Promise<RecordPage> {
     const prepared = this.schema.loaded.then(() => (load === this.#load ? this.#computed.prepare() : undefined));
-    return (await Promise.all([page, prepared]))[0];
+    return (await Promise.all([page, prepared, this.places.load()]))[0];
   }
 
   get filter(): string {
@@ -273,10 +282,11 @@ export class RecordTable {
    */
   async showRename(from: string, to: string, moving: Promise<boolean>, onShown: () => void): Promise<void> {
     this.#renames = new Map([...this.#renames, [from, to]]);
-    const fetchRow = async () => (await this.#ports.client.rows({ bucket: this.bucket, only: [to] })).rows[0];
+    const fetchRow = async () => (await this.#fetchRows([to]))[0];
     const record = await moving.then((hasMoved) => (hasMoved ? fetchRow() : undefined)).catch(() => undefined);
     if (this.#isClosed) return;
     this.#renames = new Map([...this.#renames].filter(([key]) => key !== from));
+    if (record !== undefined) this.places.noteOrigins([record]);
     const renamed = record && shownRow(record);
     if (renamed !== undefined && this.#edited?.key !== from) {
       this.#exemptFromFilter([to]);
@@ -429,15 +439,22 @@ export class RecordTable {
     for (let from = 0; from < keys.length; from += KEYS_PER_REQUEST_MAX) {
       const only = keys.slice(from, from + KEYS_PER_REQUEST_MAX);
       const refresh = ++this.#refreshes;
-      const { rows } = await this.#ports.client.rows({ bucket: this.bucket, only });
+      const rows = await this.#fetchRows(only);
       if (load !== this.#load) return;
       const fresh = new Set(only.filter((key) => (this.#refreshedIn.get(key) ?? 0) < refresh));
       for (const key of fresh) this.#refreshedIn.set(key, refresh);
+      const records = rows.filter(({ key }) => fresh.has(key));
+      const hasNewRecords = this.places.noteOrigins(records);
       this.#replace(
         [...fresh],
-        rows.filter(({ key }) => fresh.has(key)).flatMap((row) => shownRow(row) ?? []),
+        records.flatMap((row) => shownRow(row) ?? []),
       );
+      if (hasNewRecords) this.#sortByPlaces();
     }
+  }
+
+  async #fetchRows(only: readonly string[]): Promise<RecordPage['rows']> {
+    return (await this.#ports.client.rows({ bucket: this.bucket, only, origins: true })).rows;
   }
 
   #exemptFromFilter(keys: readonly string[]): void {
@@ -529,13 +546,23 @@ export class RecordTable {
   }
 
   #comparing(): RowComparator {
-    return rowComparator(this.locale, this.#columns.named(this.#order.column), this.#order.isDown);
+    if (!this.isManual) return rowComparator(this.locale, this.#columns.named(this.#order.column), this.#order.isDown);
+    const [{ places }, byName] = [this, rowComparator(this.locale, this.#columns.named(BY_NAME.column))];
+    return (a, b) => comparePlaces(places.placeOf(a.key), places.placeOf(b.key)) || byName(a, b);
+  }
+
+  #sortByPlaces(): void {
+    if (!this.isManual) return;
+    const sorted = this.rows.toSorted(this.#comparing());
+    if (sorted.some((row, at) => row !== this.rows[at])) this.rows = sorted;
   }
 
   /** Sorts again when the sort column changes its kind, its formula or its linked records, but not when a row does. */
   #followColumns(): void {
     const spec = $derived(
-      this.#order.column === BY_NAME.column ? this.#columns.title : this.schema.column(this.#order.column),
+      this.isManual || this.#order.column === BY_NAME.column
+        ? this.#columns.title
+        : this.schema.column(this.#order.column),
     );
     const declaration = $derived(JSON.stringify(spec));
     const generation = $derived(hasTrait(spec?.kind, 'computed') ? this.#computed.generation : null);
@@ -549,6 +576,7 @@ export class RecordTable {
   }
 
   #onEvent(event: ApiEvent): void {
+    this.places.onEvent(event);
     if (event.type === 'members' && this.partial.length > 0) void this.#reloadMissing();
     if (!isChange(event) || event.bucket !== this.bucket) return;
     this.#scheduleRefresh(event.key);

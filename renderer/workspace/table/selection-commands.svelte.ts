@@ -55,6 +55,10 @@ function textForTables(row: TableRow, { name, spec, type, valueOf }: Column): st
   return editorText(row.fields.get(name), spec, PLAIN_NOTATION);
 }
 
+function keysOf(rows: readonly { readonly key: string }[]): readonly string[] {
+  return rows.map(({ key }) => key);
+}
+
 interface AddResult {
   readonly first: TableRow | undefined;
   readonly fault: string | null;
@@ -353,13 +357,19 @@ export class SelectionCommands {
     const [namesake] = planned.namesakes;
     if (namesake !== undefined)
       notify('info', pasteText('namesakes', { count: planned.namesakes.length, name: visibleTitle(namesake) }));
+    // A row whose place cannot be saved is still added, and comes last.
+    const needsBackfill = table.rows.some(({ key }) => table.places.lacksPlace(key));
     if (planned.records.length > RECORDS_AT_ONCE) {
+      if (needsBackfill) await table.places.backfill().catch(() => undefined);
       const records = planned.records.map(({ key, text }) => ({ key, create: text }));
       const keys = new Set(records.map(({ key }) => key));
       await this.report(editing.runJob({ message: 'recordsCreated', records: () => records }));
       return { first: table.shown.find(({ key }) => keys.has(key)), fault: planned.errors[0] ?? null };
     }
-    const { rows, errors } = await addRecords(ports, table, planned);
+    const adding = addRecords(ports, table, planned);
+    const created = adding.then(({ rows }) => keysOf(rows));
+    table.places.append(keysOf(planned.records), created, needsBackfill).catch(() => undefined);
+    const { rows, errors } = await adding;
     const [fault = null] = errors;
     const first = table.shown.find(({ key }) => rows.some((row) => row.key === key));
     if (first === undefined) return { first, fault };

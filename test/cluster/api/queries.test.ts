@@ -4,17 +4,17 @@ import '../../unit/renderer/svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { Readable } from 'node:stream';
 import { execFile } from 'node:child_process';
-import { once } from 'node:events';
 import { after, before, test } from 'node:test';
 import { promisify } from 'node:util';
 import { connect } from '../../../main/client/index.ts';
-import type { Api, CallName, QueryPage, SavedView, ServerFrame, ViewFilter } from '../../../main/contract/index.ts';
+import type { Api, QueryPage, SavedView, ViewFilter } from '../../../main/contract/index.ts';
 import { nameResolver } from '../../../main/shared/people/names.ts';
 import { providePeople } from '../../../renderer/client/people.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { SeededRandom } from '../../sim/world/random.ts';
 import { LAUNCHER, removeDir, soon, startMember, temporaryDir, type RunningMember } from '../harness/member-harness.ts';
 
+import { openSocketApi } from '../harness/socket-api.ts';
 const { RecordTable } = await import('../../../renderer/workspace/table/record-table.svelte.ts');
 const { TableViews } = await import('../../../renderer/workspace/table/views/table-views.svelte.ts');
 const { UndoStack } = await import('../../../renderer/context/undo/undo-stack.svelte.ts');
@@ -54,18 +54,9 @@ const SORTED = ['', 'mixed', 'cost', 'absent', ...COLUMNS.map(({ field }) => fie
 
 let dir: string;
 let member: RunningMember;
-let socket: WebSocket;
+let api: Api;
+let closeSocket: () => void;
 let views: readonly SavedView[];
-
-/** The window's way to the member. */
-const api = new Proxy({} as Api, {
-  get: (_, call: CallName) => (params: unknown) => {
-    const id = random.uint32();
-    socket.send(JSON.stringify({ id, call, params }));
-    return new Promise((resolve, reject) => answers.set(id, { resolve, reject }));
-  },
-});
-const answers = new Map<number, { resolve(result: unknown): void; reject(error: Error): void }>();
 
 const query = (params: Record<string, string>) =>
   member.ask('GET', `/v1/buckets/Stock/records?${new URLSearchParams(params).toString()}`);
@@ -109,6 +100,7 @@ function randomView(at: number): SavedView {
     id: `v${at}`,
     name: `View ${at}`,
     layout: 'table',
+    ...(at % 2 === 0 && { rowOrder: 'manual' }),
     filters: FILTERS.filter(() => random.chance(0.15)),
     ...(random.chance(0.4) && { search: random.pick(SEARCHES) }),
     ...(random.chance(0.8) && { sort: { field: random.pick(SORTED), descending: random.chance(0.5) } }),
@@ -119,13 +111,7 @@ function randomView(at: number): SavedView {
 before(async () => {
   dir = await temporaryDir();
   member = await startMember(dir, 'queries', ['--create-team', 'Queries', '--partitions', '16', '--person', 'Ada']);
-  socket = new WebSocket(`${member.url.replace('http', 'ws')}/v1/socket?token=${member.token}`);
-  socket.onmessage = ({ data }) => {
-    const frame = JSON.parse(String(data)) as ServerFrame;
-    if ('result' in frame) answers.get(frame.id)?.resolve(frame.result);
-    if ('error' in frame) answers.get(frame.id)?.reject(new Error(frame.error.message));
-  };
-  await once(socket, 'open');
+  ({ api, close: closeSocket } = await openSocketApi(member));
   const { people, me } = await api.mergePeople({ from: 'Ada L', to: 'Ada' });
   providePeople({ resolve: nameResolver(people), me });
   await api.setColumns({ bucket: 'Suppliers', columns: [{ field: 'n', label: 'N', kind: 'text', role: 'title' }] });
@@ -139,6 +125,7 @@ before(async () => {
     'Stock',
     Array.from({ length: ROWS }, (_, at) => [`Part ${at}`, randomRecord([...ids, 'no link'])]),
   );
+  await api.appendRows({ bucket: 'Stock', keys: ['Part 7', 'Part 3', 'Part 5'] });
   await api.put({ bucket: 'Stock', key: 'Note', value: 'bolt', encoding: 'utf8', contentType: 'text/markdown' });
   const renamed = await member.ask('POST', '/v1/buckets/Stock/choice-renames', {
     body: JSON.stringify({ field: 'state', renames: [{ from: 'Open', to: 'New' }] }),
@@ -151,7 +138,7 @@ before(async () => {
 
 after(async () => {
   providePeople({ resolve: (name) => name, me: null });
-  socket.close();
+  closeSocket();
   await member.kill();
   await removeDir(dir);
 });
@@ -160,7 +147,12 @@ test('random views have the same rows in the window, over HTTP and in an export'
   const ignore = () => () => undefined;
   const table = new RecordTable({ client: api, clock: { nowMs: 0 }, onEvent: ignore, onReconnect: ignore }, 'Stock');
   t.after(() => table.close());
-  const opened = new TableViews(table, { settings: {}, saveOpenView: ignore }, ignore, new UndoStack(ignore));
+  const opened = new TableViews(
+    table,
+    { settings: {}, saveOpenView: ignore, saveSortOrder: ignore },
+    ignore,
+    new UndoStack(ignore),
+  );
   await soon(async () => assert.deepEqual([table.loading, table.rows.length], [false, ROWS]));
   await table.links.settled(() => table.rows.map((row) => table.allColumns.map(({ textOf }) => textOf(row))));
   const sizes = new Set<number>();

@@ -144,6 +144,12 @@ export const FEATURES: Readonly<Record<string, (use: Use) => Promise<void>>> = {
     await http('PATCH', `/v1/buckets/${word}/keys/${word}`, JSON.stringify({ add: { [word]: 2 } }), 'application/json');
   },
 
+  async rowOrder(use) {
+    const { bucket, key } = await record(use, { [use.word]: use.word });
+    const { rows } = await use.call('appendRows', { bucket, keys: [key] });
+    await use.call('moveRow', { bucket, origin: rows[0]!.origin, place: '000000000V', seenStamp: 0 });
+  },
+
   async reminders(use) {
     const { word, call, http } = use;
     await call('setColumns', {
@@ -315,7 +321,7 @@ export const FEATURES: Readonly<Record<string, (use: Use) => Promise<void>>> = {
 
 /** The calls without a GET route that no feature above makes, by reason. */
 export const UNMARKED_CALLS: Readonly<Record<string, string>> = {
-  'only read': `rows summaries copies followRecord madeFolders everywhere fillDefaults rowTitles schema declaredTables
+  'only read': `rows rowPlaces summaries copies followRecord madeFolders everywhere fillDefaults rowTitles schema declaredTables
     localExpiry history restoreChanges trashBuckets readFile linkFile fileText compareWorkbooks previewSheet
     resolveIds linkingRows previewDeletion resolveLinks
     readInvite removalRisk commandLine sayMerging unsyncedChanges`,

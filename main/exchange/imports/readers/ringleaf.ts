@@ -81,7 +81,7 @@ export const ringleafReader: Reader = {
         contentType,
         content,
         modifiedMs: one.file.modifiedMs,
-        ...(isSibling && { isSibling }),
+        ...(isSibling ? { isSibling } : { rowIndex: listed?.rowIndex }),
         // A sibling replaces no value, so its team does not matter.
         ...identityOf(one, manifest, isSibling ? undefined : manifest.team),
       };

@@ -21,6 +21,7 @@ const PHONE_EVENTS: ReadonlySet<ApiEvent['type']> = new Set([
   'comments',
   'inbox',
   'schema',
+  'order',
   'title',
   'folderDeleted',
   'members',

@@ -5,6 +5,7 @@ import { withField } from '../../../../main/shared/fields/record.ts';
 import { withoutControls } from '../../../../main/shared/fields/text-field.ts';
 import { plainTitle, storedTitle } from '../../../../main/shared/meaning/rows.ts';
 import { visible } from '../../../../main/shared/visible.ts';
+import { appendRow } from '../../../client/append-row.ts';
 import { visibleFolder } from '../../../client/folder-names.ts';
 import { validateName } from '../../../client/key-name.ts';
 import { readNewRow } from '../../../client/reading.ts';
@@ -46,6 +47,7 @@ export async function createLinkedRow(app: App, bucket: string, typed: string): 
     contentType: 'application/json',
     ...(context !== '' && { context }),
   });
+  appendRow(client, name);
   const text = t('rowCreated', { text: visible(title), folder: visibleFolder(bucket) });
   return { key, creation: { text, undo: pushCreation(app, name, value) } };
 }

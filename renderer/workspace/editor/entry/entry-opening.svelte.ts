@@ -1,6 +1,7 @@
 /** Opens a key: reads it, then restores its draft or applies the template of a new key. */
 import type { ReadResult } from '../../../../main/contract/index.ts';
 import { visibleTitle } from '../../../../main/shared/meaning/rows.ts';
+import { appendRow } from '../../../client/append-row.ts';
 import { CallError, displayMessageOf } from '../../../client/client.ts';
 import { merged, readOrBegin } from '../../../client/reading.ts';
 import type { KeyKind, NewKey } from '../../../context/overlays.svelte.ts';
@@ -41,12 +42,16 @@ export class EntryOpening {
   offline = $state.raw<Unreadable | null>(null);
   /** The kind chosen for a new key; `null` if the key existed or was opened by name. */
   startedAs = $state<KeyKind | null>(null);
+  /** A new row gets its place in the table after its first save. */
+  #needsPlace = false;
 
   constructor(context: OpeningContext) {
     this.#context = context;
     const { app, name, text } = context;
     text.onSaved((version) => {
       if (app.status !== null && isNoteOrChecklist(version)) rememberSave(app.status, name(), version);
+      if (this.#needsPlace) appendRow(app.client, name());
+      this.#needsPlace = false;
     });
   }
 
@@ -114,6 +119,7 @@ export class EntryOpening {
     if (begun === null || text.current !== null || text.dirty) return;
     const { kind, savesAtOnce } = begun;
     this.startedAs = kind;
+    this.#needsPlace = kind === 'record';
     text.showTemplate(
       { text: begun.text ?? FIRST_TEXTS[kind], contentType: newKeyContentType(kind, text.contentType) },
       savesAtOnce,

@@ -61,13 +61,13 @@
 
   /** A board is grouped by its lanes, and a calendar is sorted by its days. */
   $effect.pre(() => {
-    const { layout, by, search, filters, sort, groupBy, fields } = arrangement;
+    const { layout, by, search, filters, groupBy, fields } = arrangement;
     // Unlike the grid, this table moves a changed row to its sorted position.
     void table.revision;
     untrack(() => {
       table.filter = search ?? '';
       table.columnFilters = columnFilters(filters);
-      table.order = layout === 'calendar' && by !== null ? { column: by, isDown: false } : sortOrderOf(sort);
+      table.order = layout === 'calendar' && by !== null ? { column: by, isDown: false } : sortOrderOf(arrangement);
       table.groupBy = layout === 'board' ? by : groupBy;
       table.fields = fields;
     });

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** The button in a column's heading, and the menu that it opens. */
   import {
+    ArrowDownUp,
     ArrowDownWideNarrow,
     ArrowLeft,
     ArrowLeftToLine,
@@ -22,6 +23,7 @@
   import { getApp } from '../../../context/app.svelte.ts';
   import { NAME_COLUMN } from '../../../../main/shared/table/rows.ts';
   import { getColumnCommands } from './column-commands.svelte.ts';
+  import { t as orderText } from '../order/messages.ts';
   import { t as viewText } from '../views/messages.ts';
   import MenuContent from '../../../ui/MenuContent.svelte';
   import { t } from './messages.ts';
@@ -33,10 +35,11 @@
     place: number;
     open: boolean;
     onSort: (isDown: boolean) => void;
+    onClearSort: () => void;
     /** Restores the focus after the menu has closed, unless a dialog has taken it. */
     onLeave: () => void;
   }
-  let { name, heading, place, open = $bindable(), onSort, onLeave }: Props = $props();
+  let { name, heading, place, open = $bindable(), onSort, onClearSort, onLeave }: Props = $props();
 
   const app = getApp();
 
@@ -64,12 +67,13 @@
     const isField = name !== NAME_COLUMN;
     const isGrouped = table.groupBy === name;
     const left = table.columns[place - 1]?.name ?? NAME_COLUMN;
-    const READING = ['sort-up', 'sort-down', 'group'];
+    const READING = ['sort-up', 'sort-down', 'sort-clear', 'group'];
     const all: readonly (readonly (Item | false)[])[] = [
       editing(),
       [
         ['sort-up', ArrowUpNarrowWide, t('sortUp'), () => onSort(false)],
         ['sort-down', ArrowDownWideNarrow, t('sortDown'), () => onSort(true)],
+        table.order.column === name && ['sort-clear', ArrowDownUp, orderText('clearSort'), onClearSort],
         isField && [
           'group',
           Group,

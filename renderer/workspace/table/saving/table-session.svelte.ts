@@ -9,6 +9,7 @@ import type { DraftStorage } from '../../editor/drafts/drafts.ts';
 import { rowWriterOf } from '../../editor/saving/open-rows.ts';
 import type { RowWriter } from '../../editor/saving/row-writer.svelte.ts';
 import type { ViewSettings } from '../../../context/view-settings.ts';
+import { RowMoves } from '../order/row-moves.svelte.ts';
 import { RecordTable } from '../record-table.svelte.ts';
 import type { FieldChange } from '../../editor/saving/field-change.ts';
 import { CellEditing, type StepNotice } from './cell-editing.svelte.ts';
@@ -43,6 +44,7 @@ export class TableSession {
   readonly selection: CellSelection;
   readonly saving: TableSaving;
   readonly editing: CellEditing;
+  readonly rowMoves: RowMoves;
   readonly #report: (notice: StepNotice | null) => void;
   #isInBackground = $state(false);
   #isClosed = $state(false);
@@ -70,6 +72,7 @@ export class TableSession {
   ) {
     const table = (this.table = new RecordTable(app, bucket, look));
     this.selection = new CellSelection(table);
+    this.rowMoves = new RowMoves(table, app.undo);
     this.saving = new TableSaving(app);
     this.#report = (notice) => {
       const step = notice?.step;
@@ -124,6 +127,7 @@ export class TableSession {
       if (!isLoaded || isRestored) return;
       isRestored = true;
       untrack(() => void this.keepOpen(this.#restoreDrafts(writer)));
+      untrack(() => app.isReader || keepOrder(table));
     });
 
     const hasFailed = $derived.by(
@@ -195,4 +199,10 @@ export class TableSession {
 
 function orNull(changes: readonly FieldChange[]): readonly FieldChange[] | null {
   return changes.length === 0 ? null : changes;
+}
+
+/** Gives the rows of a table without places theirs, so that a rename no longer moves a row. The next opening retries. */
+function keepOrder({ rows, partial, places }: RecordTable): void {
+  if (rows.length > 1 && partial.length === 0 && rows.every(({ key }) => places.lacksPlace(key)))
+    places.backfill().catch(() => undefined);
 }

@@ -6,7 +6,8 @@
   import { getApp } from '../../../context/app.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
   import type { RecordTable } from '../record-table.svelte.ts';
-  import { NAME_COLUMN } from '../../../../main/shared/table/rows.ts';
+  import { MANUAL_ORDER, NAME_COLUMN } from '../../../../main/shared/table/rows.ts';
+  import { t as orderText } from '../order/messages.ts';
   import CalendarOptions from './CalendarOptions.svelte';
   import { cardColumns } from './layout-columns.ts';
   import { LAYOUT_ICONS, LAYOUTS } from './layouts.ts';
@@ -91,7 +92,21 @@
           </select>
         </div>
       {/if}
-      {#if views.layout === 'calendar'}<CalendarOptions {table} {views} />{/if}
+      {#if views.layout === 'calendar'}
+        <CalendarOptions {table} {views} />
+      {:else}
+        <div class="choice inline">
+          <label class="form-label" for="{uid}-sort">{orderText('sortBy')}</label>
+          <select
+            id="{uid}-sort"
+            bind:value={() => table.order.column, (name) => views.sortBy(name)}
+            data-testid="sort-by"
+          >
+            <option value={MANUAL_ORDER.column}>{orderText('manual')}</option>
+            {#each table.allColumns as { name, label } (name)}<option value={name}>{visible(label)}</option>{/each}
+          </select>
+        </div>
+      {/if}
       {#if views.layout !== 'calendar' && columns.length > 0}
         <fieldset>
           <legend class="form-label">{t(views.layout === 'board' ? 'onCards' : 'columns')}</legend>

@@ -7,7 +7,7 @@ import { freeName } from '../../../client/free-name.ts';
 import type { notify } from '../../../ui/feedback/notices.ts';
 import type { FolderView } from '../folder-view.svelte.ts';
 import type { RecordTable } from '../record-table.svelte.ts';
-import { BY_NAME } from '../../../../main/shared/table/rows.ts';
+import { MANUAL_ORDER } from '../../../../main/shared/table/rows.ts';
 import {
   arrangementOf,
   columnFilters,
@@ -16,7 +16,7 @@ import {
   pickArrangement,
   DEFAULT_ARRANGEMENT,
   PROPERTIES,
-  sortOf,
+  sortingOf,
   suspendedFilters,
   viewFilters,
   type Arrangement,
@@ -27,7 +27,7 @@ import { layoutColumns } from './layout-columns.ts';
 import { t } from './messages.ts';
 import type { UndoStack } from '../../../context/undo/undo-stack.svelte.ts';
 
-type Device = Pick<FolderView, 'settings' | 'saveOpenView'>;
+type Device = Pick<FolderView, 'settings' | 'saveOpenView' | 'saveSortOrder'>;
 
 export class TableViews {
   readonly #table: RecordTable;
@@ -67,7 +67,7 @@ export class TableViews {
       period: this.period,
       search: filter.trim() || null,
       filters: viewFilters(this.#table.columnFilters),
-      sort: sortOf(order),
+      ...sortingOf(order),
       groupBy,
       fields,
     };
@@ -76,7 +76,7 @@ export class TableViews {
   readonly isChanged = $derived(
     differences(
       this.current,
-      this.saved ?? { ...DEFAULT_ARRANGEMENT, ...pickArrangement(this.current, ['search', 'sort']) },
+      this.saved ?? { ...DEFAULT_ARRANGEMENT, ...pickArrangement(this.current, ['search', 'sort', 'rowOrder']) },
     ).length > 0,
   );
   /** The columns by which the current layout can place records. */
@@ -116,10 +116,16 @@ export class TableViews {
     if (layout !== 'table') this.#table.groupBy = null;
   }
 
+  /** Sorts in ascending order. @param column That of `MANUAL_ORDER` clears the sort. */
+  sortBy(column: string): void {
+    this.#table.order = { column, isDown: false };
+    this.#device.saveSortOrder(this.#table.order);
+  }
+
   /** Opens a view as it is saved. @param id `null` opens "All". */
   show(id: string | null): void {
     this.#setOpen(id);
-    if (id === null) this.#apply({ ...DEFAULT_ARRANGEMENT, sort: sortOf(this.#device.settings.order ?? BY_NAME) });
+    if (id === null) this.#apply({ ...DEFAULT_ARRANGEMENT, ...sortingOf(this.#device.settings.order ?? MANUAL_ORDER) });
     else this.sync();
   }
 
@@ -260,7 +266,7 @@ export class TableViews {
     [this.until, this.resource, this.period] = [wanted.until, wanted.resource, wanted.period];
     if (changed.has('search')) table.filter = wanted.search ?? '';
     if (changed.has('filters')) table.columnFilters = columnFilters(wanted.filters);
-    if (changed.has('sort')) table.order = sortOrderOf(wanted.sort);
+    if (changed.has('sort') || changed.has('rowOrder')) table.order = sortOrderOf(wanted);
     if (changed.has('groupBy')) table.groupBy = wanted.groupBy;
     if (changed.has('fields')) table.fields = wanted.fields;
   }

@@ -9,8 +9,8 @@ import { FINAL_CALLS } from '../../../../renderer/context/undo/final-calls.ts';
 const RENDERER = join(import.meta.dirname, '../../../../renderer');
 
 /** The caller or `jobStartedBy` adds a step. */
-const WITH_STEP = `addComment changeSchema delete deleteComment deleteRecord duplicate duplicateFolder editComment
-  keepBoth keepFolder markDone mergePeople openSheetImport patch put putFile renameChoices reopenComment
+const WITH_STEP = `addComment appendRows changeSchema delete deleteComment deleteRecord duplicate duplicateFolder editComment
+  keepBoth keepFolder markDone mergePeople moveRow openSheetImport patch put putFile renameChoices reopenComment
   resolveComment restoreVersion runBackupRestore runFileImport runRestore setBucket setFolderTitle setTeamTitle
   startDeletion startMove startTableChange undelete`;
 /** These prepare, announce, preview, stop or undo a change. */

@@ -8,6 +8,8 @@
   import type { TableSession } from '../../saving/table-session.svelte.ts';
   import type { SelectionCommands } from '../../selection-commands.svelte.ts';
   import { cardColumns } from '../layout-columns.ts';
+  import { isOtherGap } from '../../order/row-moves.svelte.ts';
+  import type { Dragged } from './card-drag.svelte.ts';
   import { CardMoves } from './card-moves.svelte.ts';
   import CardList from './CardList.svelte';
   import CardSurface from './CardSurface.svelte';
@@ -27,13 +29,45 @@
 
   const app = getApp();
 
-  const { table } = untrack(() => session);
+  const { table, rowMoves } = untrack(() => session);
   const moves = untrack(() => new CardMoves(session));
   const lanes = $derived(lanesOf(column, table.shown));
   const columns = $derived(cardColumns(table, column));
 
   function move(row: TableRow, lane: Lane | undefined): void {
     if (lane !== undefined && lane.id !== OTHER_VALUES && !lane.rows.includes(row)) moves.move(row, column, lane);
+  }
+
+  let board = $state<HTMLElement>();
+
+  function drop(row: TableRow, place: string, _from: unknown, y: number): void {
+    const lane = lanes.find(({ id }) => id === place);
+    if (lane?.rows.includes(row) === true) reorder(row, rowMoves.move(row, lane.rows, gapAt(lane, y)));
+    else move(row, lane);
+  }
+
+  function step(row: TableRow, across: number, down: number): void {
+    const at = lanes.findIndex(({ rows }) => rows.includes(row));
+    if (down === 0) move(row, lanes[at + across]);
+    else reorder(row, rowMoves.step(row, lanes[at]?.rows ?? [], down));
+  }
+
+  function reorder({ key }: TableRow, moving: Promise<void>): void {
+    moves.lastKey = key;
+    void moving.then(() => (moves.announcement = rowMoves.announcement));
+  }
+
+  /** The gap between the lane's cards that is nearest to the pointer. */
+  function gapAt(lane: Lane, y: number): number {
+    const cards = [...(board?.children[lanes.indexOf(lane)]?.querySelectorAll('[data-card]') ?? [])];
+    return cards.map((card) => card.getBoundingClientRect()).filter(({ top, height }) => top + height / 2 < y).length;
+  }
+
+  /** The gap that a card which is dragged within its lane will move to. */
+  function markedGap(lane: Lane, dragged: Dragged | null): number | undefined {
+    if (dragged?.place !== lane.id || !table.isManual) return undefined;
+    const [index, gap] = [lane.rows.findIndex(({ key }) => key === dragged.key), gapAt(lane, dragged.y)];
+    return index >= 0 && isOtherGap(index, gap) ? gap : undefined;
   }
 
   async function add(block: readonly (readonly string[])[], { value }: Lane): Promise<string | null> {
@@ -48,23 +82,19 @@
   keysHint={t('boardKeys')}
   {table}
   {moves}
-  onDrop={(row, place) =>
-    move(
-      row,
-      lanes.find(({ id }) => id === place),
-    )
-  }
-  onStep={(row, across) => move(row, lanes[lanes.findIndex(({ rows }) => rows.includes(row)) + across])}
+  onDrop={drop}
+  onStep={step}
 >
-  {#snippet children(overPlace)}
-    <div class="board" data-drag-scrolls data-testid="board">
+  {#snippet children(overPlace, _range, dragged)}
+    <div bind:this={board} class="board" data-drag-scrolls data-testid="board">
       {#each lanes as lane (lane.id)}
         {const isOther = $derived(lane.id === OTHER_VALUES)}
         {const label = $derived(visible(lane.label))}
+        {const isOwn = $derived(dragged !== null && lane.rows.some(({ key }) => key === dragged.key))}
         <div
           class={['lane pane-column', { plain: lane.value === undefined, empty: lane.rows.length === 0 }]}
-          data-place={isOther ? undefined : lane.id}
-          data-drop={overPlace === lane.id ? '' : undefined}
+          data-place={isOther && !isOwn ? undefined : lane.id}
+          data-drop={overPlace === lane.id && !isOwn ? '' : undefined}
           data-testid="lane"
         >
           <h3 class="inline-s">
@@ -77,7 +107,7 @@
             </span>
             <span class="count">{t('number', { count: lane.rows.length })}</span>
           </h3>
-          <div class="cards one-column">
+          <div class="cards one-column" data-drag-scrolls="vertically">
             <CardList
               {table}
               {label}
@@ -85,6 +115,7 @@
               columns={isOther ? [column, ...columns] : columns}
               {openKey}
               keptKey={moves.lastKey}
+              gap={markedGap(lane, dragged)}
             />
           </div>
           {#if !isOther && !app.isReader}<NewCard lane={label} onAdd={(block) => add(block, lane)} />{/if}

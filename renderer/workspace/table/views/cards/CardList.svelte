@@ -27,12 +27,14 @@
     openKey: string | undefined;
     /** The key of a card that is rendered even if it lies beyond the limit. */
     keptKey: string | null;
+    /** The gap in which a dragged card will land. Gap 0 lies before the first card. */
+    gap?: number | undefined;
     /** The position of each row's card in a calendar's grid. */
     boxes?: readonly CardBox[] | undefined;
     /** The edge of a card that resizes it, if any. */
     endEdge?: (box: CardBox) => 'bottom' | 'right' | undefined;
   }
-  let { table, label, rows, columns = [], describe, openKey, keptKey, boxes, endEdge }: Props = $props();
+  let { table, label, rows, columns = [], describe, openKey, keptKey, gap, boxes, endEdge }: Props = $props();
 
   const PAGE = 50;
   let pages = $state(1);
@@ -63,7 +65,13 @@
       {const isTimeFirst = $derived(
         isLine && box?.booking.endTime === '' && box.booking.firstDay === box.booking.lastDay,
       )}
-      <li style:--left={box?.left} style:--width={box?.width} style:--top={box?.top} style:--height={box?.height}>
+      <li
+        class={{ 'gap-above': gap === at, 'gap-below': gap === at + 1 && gap === rendered.length }}
+        style:--left={box?.left}
+        style:--width={box?.width}
+        style:--top={box?.top}
+        style:--height={box?.height}
+      >
         <a
           class={['one-column', { line: isLine, warned: warning !== '' }]}
           style:background={rule && warning === '' ? tintOf(rule.colour).fill : undefined}
@@ -139,6 +147,25 @@
 <style>
   ul {
     gap: var(--space-2);
+  }
+  .gap-above,
+  .gap-below {
+    position: relative;
+  }
+  .gap-above::before,
+  .gap-below::after {
+    content: '';
+    position: absolute;
+    inset-inline: 0;
+    height: 2px;
+    border-radius: var(--radius-round);
+    background: var(--accent);
+  }
+  .gap-above::before {
+    top: calc(-1 * var(--space-1));
+  }
+  .gap-below::after {
+    bottom: calc(-1 * var(--space-1));
   }
   a {
     align-content: center;

@@ -5,6 +5,7 @@
   import type { TableRow } from '../../../../../main/shared/table/rows.ts';
   import { CardDrag, type Dragged } from './card-drag.svelte.ts';
   import type { CardMoves } from './card-moves.svelte.ts';
+  import DragGhost from './DragGhost.svelte';
   import type { RecordTable } from '../../record-table.svelte.ts';
   import { shortcutKey } from '../../../../ui/keyboard/shortcut-key.ts';
 
@@ -14,7 +15,7 @@
     keysHint: string;
     table: RecordTable;
     moves: CardMoves;
-    onDrop: (row: TableRow, place: string, from: string | undefined) => void;
+    onDrop: (row: TableRow, place: string, from: string | undefined, y: number) => void;
     /** Moves a card by keyboard. One of `across` and `down` is -1 or 1, and the other is 0. */
     onStep: (row: TableRow, across: number, down: number) => void;
     /** Handles the drags that select or resize, and Shift with an arrow key. */
@@ -25,8 +26,8 @@
           readonly onStep: Props['onStep'];
         }
       | undefined;
-    /** Receives the place under a moved card, and a drag that selects or resizes. */
-    children: Snippet<[string | undefined, Dragged | undefined]>;
+    /** Receives the place under a moved card, a drag that selects or resizes, and any drag. */
+    children: Snippet<[string | undefined, Dragged | undefined, Dragged | null]>;
   }
   let { label, keysHint, table, moves, onDrop, onStep, ranges, children }: Props = $props();
 
@@ -42,10 +43,10 @@
   const uid = $props.id();
   let root = $state<HTMLElement>();
   const drag = new CardDrag((dragged, place) => {
-    const { kind, key, from } = dragged;
+    const { kind, key, from, y } = dragged;
     const row = rows.find((other) => other.key === key);
     if (kind !== 'move') ranges?.onDrop(dragged);
-    else if (row !== undefined) onDrop(row, place, from);
+    else if (row !== undefined) onDrop(row, place, from, y);
     if (kind !== 'select') void focusCard(key);
   });
   const draggedKey = $derived(drag.dragged?.key);
@@ -103,19 +104,14 @@
   {onkeydown}
   {@attach !app.isReader && drag.attach}
 >
-  {@render children(overPlace, rangeDrag)}
+  {@render children(overPlace, rangeDrag, drag.dragged)}
   <p id={uid} hidden>{keysHint}</p>
   <p class="visually-hidden" role="status" data-testid="card-moved">{moves.announcement}</p>
   {#if drag.dragged !== null}
-    {const { x, y } = $derived(drag.dragged)}
-    <div
-      class="ghost truncate"
-      style:translate="min({x}px, 100vw - 100%) {y}px"
-      aria-hidden="true"
-      data-testid="card-dragged"
-    >
-      {rangeDrag === undefined ? draggedRow && table.titleOf(draggedRow) : ranges?.label(rangeDrag)}
-    </div>
+    <DragGhost
+      dragged={drag.dragged}
+      label={rangeDrag === undefined ? draggedRow && table.titleOf(draggedRow) : ranges?.label(rangeDrag)}
+    />
   {/if}
 </div>
 
@@ -140,22 +136,5 @@
   }
   .ranging :global([data-card]) {
     opacity: 0.5;
-  }
-  .ranging .ghost {
-    max-width: none;
-  }
-  .ghost {
-    position: fixed;
-    top: -2.25rem;
-    left: -1rem;
-    z-index: 30;
-    max-width: 14rem;
-    padding: var(--space-1) var(--space-3);
-    border: 1px solid var(--accent);
-    border-radius: var(--radius-m);
-    background: var(--surface-raised);
-    box-shadow: var(--shadow-m);
-    font-weight: var(--weight-medium);
-    pointer-events: none;
   }
 </style>

@@ -2,10 +2,13 @@
  * Drags a card (`data-card`) to a place (`data-place`). It uses pointer events, because HTML drag and drop does not work
  * with touch in every browser. A finger must rest on the card first, so that a swipe still scrolls.
  *
+ * The grid drags its rows in the same way, by their handles (`data-handle`).
+ *
  * A calendar also drags a card's end (`data-card-end`), or selects a range of places. Both stay among the places with
  * the same `data-range`, so hours and days do not mix.
  */
 
+const MOVABLE = '[data-card], [data-handle]';
 const START_PX = 6;
 const HOLD_MS = 300;
 /** Within this distance of its edge, a scrollable element scrolls towards the pointer. */
@@ -62,7 +65,7 @@ export class CardDrag {
     this.#end();
     this.#hasDragged = false;
     const kind = kindOf(down.target);
-    const key = closest(down.target, '[data-card]')?.dataset['card'] ?? '';
+    const { card = '', handle: key = card } = closest(down.target, MOVABLE)?.dataset ?? {};
     if (kind === undefined || down.button !== 0 || !down.isPrimary) return;
     const { signal } = (this.#press = new AbortController());
     const isTouch = down.pointerType === 'touch';
@@ -107,7 +110,7 @@ export class CardDrag {
 
 function kindOf(target: EventTarget | null): Dragged['kind'] | undefined {
   if (closest(target, '[data-card-end]') !== null) return 'resize';
-  if (closest(target, '[data-card]') !== null) return 'move';
+  if (closest(target, MOVABLE) !== null) return 'move';
   return closest(target, 'button, [data-range]')?.hasAttribute('data-range') === true ? 'select' : undefined;
 }
 
@@ -124,8 +127,10 @@ function closest(target: EventTarget | null, selector: string): HTMLElement | nu
 function scrollNearEdges(root: HTMLElement, x: number, y: number): void {
   const step = (at: number, from: number, to: number): number =>
     at < from + EDGE_PX ? -SCROLL_PX : at > to - EDGE_PX ? SCROLL_PX : 0;
-  for (const scroller of root.querySelectorAll('[data-drag-scrolls]')) {
+  for (const scroller of [root, ...root.querySelectorAll('[data-drag-scrolls]')]) {
+    const direction = scroller.getAttribute('data-drag-scrolls');
     const { left, right, top, bottom } = scroller.getBoundingClientRect();
-    scroller.scrollBy(step(x, left, right), step(y, top, bottom));
+    if (direction === '') scroller.scrollBy(step(x, left, right), step(y, top, bottom));
+    else if (direction === 'vertically' && left <= x && x <= right) scroller.scrollBy(0, step(y, top, bottom));
   }
 }

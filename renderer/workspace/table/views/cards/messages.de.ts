@@ -5,7 +5,8 @@ export default {
   tableCards: {
     boardOf: 'Board nach { $column }',
     calendarOf: 'Kalender nach { $column }',
-    boardKeys: 'Alt+Links und Alt+Rechts verschieben die Karte in eine andere Bahn.',
+    boardKeys:
+      'Alt+Links und Alt+Rechts verschieben die Karte in eine andere Bahn, Alt+Auf und Alt+Ab innerhalb ihrer Bahn.',
     calendarKeys: 'Alt+Links und Alt+Rechts verschieben die Zeile um einen Tag, Alt+Auf und Alt+Ab um eine Woche.',
     moved: '{ $record } nach { $place } verschoben.',
     resizeKeys: 'Umschalt mit einer Pfeiltaste verschiebt nur das Ende.',

@@ -3,7 +3,7 @@ import { translator } from '../../../../../main/shared/i18n/translator.ts';
 export const t = translator('tableCards', {
   boardOf: 'Board by { $column }',
   calendarOf: 'Calendar by { $column }',
-  boardKeys: 'Alt+Left and Alt+Right move the card to another lane.',
+  boardKeys: 'Alt+Left and Alt+Right move the card to another lane. Alt+Up and Alt+Down move it within its lane.',
   calendarKeys: 'Alt+Left and Alt+Right move the row by a day. Alt+Up and Alt+Down move it by a week.',
   moved: '{ $record } moved to { $place }.',
   resizeKeys: 'Hold Shift and press an arrow key to change only the end.',

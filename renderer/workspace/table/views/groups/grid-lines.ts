@@ -30,6 +30,18 @@ export function lineOfRow(groups: readonly RowGroup[], index: number): number {
   return index + countLeading(groups, ({ from }) => from <= index);
 }
 
+/** The rows of the group that has the row with this index, or all rows if there are no groups. */
+export function groupOfRow(
+  rows: readonly TableRow[],
+  groups: readonly RowGroup[],
+  index: number,
+): { readonly from: number; readonly rows: readonly TableRow[] } {
+  const group = groups[countLeading(groups, ({ from }) => from <= index) - 1];
+  return group === undefined
+    ? { from: 0, rows }
+    : { from: group.from, rows: rows.slice(group.from, group.from + group.count) };
+}
+
 /** The inverse of `lineOfRow`. */
 export function rowOfLine(groups: readonly RowGroup[], line: number): number {
   return line - countLeading(groups, ({ from }, at) => from + at < line);

@@ -22,6 +22,10 @@ export function tablePorts(
   return {
     client: {
       rows,
+      rowPlaces: () => Promise.resolve({ pages: [] }),
+      appendRows: () => Promise.resolve({ pages: [], rows: [] }),
+      moveRow: ({ origin, place, seenStamp }) =>
+        Promise.resolve({ id: origin, stamp: seenStamp + 1, places: [[origin, place]] }),
       schema: () => Promise.resolve(schema),
       changeSchema({ changes }) {
         const applied = applyChanges(schema, changes);

@@ -59,6 +59,7 @@ test('a phone can make only the calls declared for phones', async () => {
   await assert.rejects(phone.call('constructor' as CallName, {}), { code: 'FORBIDDEN' });
   assert.deepEqual([...PHONE_CALL_NAMES].sort(), [
     'addComment',
+    'appendRows',
     'beginBucket',
     'beginFile',
     'buckets',
@@ -98,6 +99,7 @@ test('a phone can make only the calls declared for phones', async () => {
     'members',
     'mergeItself',
     'merging',
+    'moveRow',
     'movements',
     'patch',
     'people',
@@ -117,6 +119,7 @@ test('a phone can make only the calls declared for phones', async () => {
     'restoreComment',
     'restoreConflict',
     'restoreVersion',
+    'rowPlaces',
     'rows',
     'sayMerging',
     'sayTyping',

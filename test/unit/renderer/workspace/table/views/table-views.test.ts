@@ -57,6 +57,9 @@ async function setUp(context: TestContext, openView: string | null = 'low') {
           schema = applied.schema;
           return Promise.resolve({ ...schema, undo: applied.undo });
         },
+        rowPlaces: () => Promise.resolve({ pages: [] }),
+        moveRow: () => assert.fail(),
+        appendRows: () => assert.fail(),
         recordIds: () => assert.fail(),
         resolveIds: () => assert.fail(),
       },
