@@ -49,7 +49,12 @@ async function putRows(device: Device, keys: readonly string[]): Promise<void> {
 async function queried(device: Device, query: Omit<Params<'queryRecords'>, 'bucket'>): Promise<string[]> {
   const keys: string[] = [];
   for (let after: string | undefined = ''; after !== undefined;) {
-    const page: QueryPage = await device.call('queryRecords', { bucket, limit: 2, ...query, ...(after !== '' && { after }) });
+    const page: QueryPage = await device.call('queryRecords', {
+      bucket,
+      limit: 2,
+      ...query,
+      ...(after !== '' && { after }),
+    });
     keys.push(...page.records.map(({ key }) => key));
     after = page.next;
   }

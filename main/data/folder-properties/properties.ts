@@ -5,7 +5,7 @@ import { execute } from '../../base/engine/outcomes.ts';
 import type { INTERNAL_BUCKETS, InternalBucketName } from '../../base/formats/internal-buckets.ts';
 import { EXPIRY_BUCKET, ORDER_BUCKET, SEARCH_BUCKET, TITLES_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { type FolderQuota, quotaKey } from '../files/folder-quota.ts';
-import { copyPlaces, listPageKeys } from '../row-order/pages.ts';
+import { copyPlaces, listPageKeys } from '../places/pages.ts';
 import type { SearchSwitches } from '../search/switches.ts';
 import { journalingTitle, revertTitles } from './restored-titles.ts';
 

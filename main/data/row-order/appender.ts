@@ -3,8 +3,8 @@ import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import type { PlacePage } from '../../contract/index.ts';
 import { appendedRow, type Places, timeAfter } from '../../shared/table/places.ts';
 import type { OrderPorts } from './ordered-rows.ts';
-import { originsOfRows, type SeenRow } from './origins.ts';
-import { readPlaces, writePlaces } from './pages.ts';
+import { originsOfRows, type SeenRow } from '../places/origins.ts';
+import { readPlaces, writePlaces } from '../places/pages.ts';
 
 interface NewRow extends SeenRow {
   /** Orders the rows of one appender, whichever is written first. */

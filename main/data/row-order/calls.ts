@@ -8,8 +8,8 @@ import { PLACE } from '../../shared/table/places.ts';
 import { readRows } from '../records/record-rows.ts';
 import type { RowsHost } from '../records/row-cache.ts';
 import { RowAppender } from './appender.ts';
-import { withOrigins } from './origins.ts';
-import { moveRow, readPage, readPages, stampSchema } from './pages.ts';
+import { withOrigins } from '../places/origins.ts';
+import { moveRow, readPage, readPages, stampSchema } from '../places/pages.ts';
 
 /** Enough for about 80,000 moves into one gap. */
 const PLACE_CHARS_MAX = 16_384;

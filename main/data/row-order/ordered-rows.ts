@@ -8,8 +8,8 @@ import { comparatorOf, sorted, type Ranked } from '../queries/ranking.ts';
 import { RowReader } from '../queries/row-reader.ts';
 import { QuerySelection } from '../queries/selection.ts';
 import type { RowCache } from '../records/row-cache.ts';
-import type { SeenRow } from './origins.ts';
-import { listPageKeys } from './pages.ts';
+import type { SeenRow } from '../places/origins.ts';
+import { listPageKeys } from '../places/pages.ts';
 
 export interface OrderPorts {
   readonly engine: Engine;

@@ -63,7 +63,7 @@ import { Emptyings } from '../../data/trash/emptyings.ts';
 import { purgeEmptiedText } from '../../data/trash/purges.ts';
 import { ReceivedMarkers } from '../../data/trash/received-markers.ts';
 import { AutoMerge } from '../../data/records/auto-merge.ts';
-import { parsePageKey } from '../../data/row-order/pages.ts';
+import { parsePageKey } from '../../data/places/pages.ts';
 import { RowCache } from '../../data/records/row-cache.ts';
 import type { Engine, TeamCredentials } from '../../base/engine/engine.ts';
 import { openKeys } from '../../base/engine/keys.ts';

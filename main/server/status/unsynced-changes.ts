@@ -12,7 +12,7 @@ import {
 import type { UnsyncedChange, UnsyncedChanges } from '../../contract/device/closing.ts';
 import { parseThreadKey } from '../../data/comments/thread-format.ts';
 import { findRecord } from '../../data/ids/ids.ts';
-import { parsePageKey } from '../../data/row-order/pages.ts';
+import { parsePageKey } from '../../data/places/pages.ts';
 import { keyId, keyNameOf } from '../../shared/same-key.ts';
 
 const LISTED_MAX = 100;

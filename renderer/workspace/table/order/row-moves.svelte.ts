@@ -2,12 +2,9 @@
 import type { Side } from '../../../../main/shared/table/places.ts';
 import type { TableRow } from '../../../../main/shared/table/rows.ts';
 import { displayMessageOf } from '../../../client/client.ts';
-import type { UndoStack } from '../../../context/undo/undo-stack.svelte.ts';
-import { notify } from '../../../ui/feedback/notices.ts';
+import type { App } from '../../../context/app.svelte.ts';
 import type { RecordTable } from '../record-table.svelte.ts';
 import { t } from './messages.ts';
-
-type Undo = Pick<UndoStack, 'expect' | 'push' | 'reversible'>;
 
 const TOPIC = 'row-order';
 
@@ -18,12 +15,12 @@ export function isOtherGap(index: number, gap: number): boolean {
 
 export class RowMoves {
   readonly #table: RecordTable;
-  readonly #undo: Undo;
+  readonly #app: Pick<App, 'undo' | 'notify'>;
   /** The text of the live region. */
   announcement = $state('');
 
-  constructor(table: RecordTable, undo: Undo) {
-    [this.#table, this.#undo] = [table, undo];
+  constructor(table: RecordTable, app: Pick<App, 'undo' | 'notify'>) {
+    [this.#table, this.#app] = [table, app];
   }
 
   /** Moves a row up or down by one. @param rows Its lane or group, or all that are shown. */
@@ -37,13 +34,13 @@ export class RowMoves {
     const isUp = gap < index;
     const neighbour = rows[isUp ? gap : gap - 1];
     if (index < 0 || neighbour === undefined || !isOtherGap(index, gap)) return;
-    if (!this.#table.isManual) return notify('info', t('sorted'), undefined, TOPIC);
+    if (!this.#table.isManual) return this.#app.notify('info', t('sorted'), undefined, TOPIC);
     const record = this.#table.titleOf(row);
     try {
-      await this.#undo.expect(this.#moveBeside(row.key, isUp ? 'before' : 'after', neighbour.key, record));
+      await this.#app.undo.expect(this.#moveBeside(row.key, isUp ? 'before' : 'after', neighbour.key, record));
       this.announcement = t('movedTo', { record, position: isUp ? gap + 1 : gap, count: rows.length });
     } catch (error) {
-      notify('error', t('notMoved', { record, reason: displayMessageOf(error) }), undefined, TOPIC);
+      this.#app.notify('error', t('notMoved', { record, reason: displayMessageOf(error) }), undefined, TOPIC);
     }
   }
 
@@ -55,7 +52,7 @@ export class RowMoves {
     if (origin === undefined || !arePlaced()) throw new Error(t('notSynced'));
     const [before, after] = [places.placeOf(key), places.findPlace(origin, side, neighbour)];
     await places.move(origin, after);
-    const step = this.#undo.reversible(
+    const step = this.#app.undo.reversible(
       () => t('moved', { record }),
       async (direction) => {
         const [from, to] = direction === 'undo' ? [after, before] : [before, after];
@@ -66,6 +63,6 @@ export class RowMoves {
         return null;
       },
     );
-    this.#undo.push(Object.assign(step, { editor: places }));
+    this.#app.undo.push(Object.assign(step, { editor: places }));
   }
 }

@@ -72,7 +72,7 @@ export class TableSession {
   ) {
     const table = (this.table = new RecordTable(app, bucket, look));
     this.selection = new CellSelection(table);
-    this.rowMoves = new RowMoves(table, app.undo);
+    this.rowMoves = new RowMoves(table, app);
     this.saving = new TableSaving(app);
     this.#report = (notice) => {
       const step = notice?.step;

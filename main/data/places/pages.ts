@@ -1,5 +1,6 @@
 /**
  * Stores the places of a table's rows, in a last-writer-wins bucket that every device has.
+ * main/data/row-order/README.md explains the design.
  *
  *     TABLE/row/ORIGIN   the last move of one row
  *     TABLE/HASH         rows that were appended or backfilled together; never changes
