@@ -11,16 +11,18 @@ interface NewRow extends SeenRow {
   readonly index: number;
 }
 
+/** `once`: only if the table has no places. `never` spares the scan of a table that is known to have been empty. */
+type Backfills = 'always' | 'once' | 'never';
+
 /** Serves one operation, such as an import. It reads the table's places once, and then writes one key for each `save`. */
 export class RowAppender {
   readonly #ports: OrderPorts;
   readonly #bucket: string;
-  readonly #backfills: boolean;
+  readonly #backfills: Backfills;
   readonly #unsaved: NewRow[] = [];
   #batch: { readonly time: number; readonly stamp: number } | undefined;
 
-  /** @param backfills Also backfills a table that has places already. */
-  constructor(ports: OrderPorts, bucket: string, backfills = false) {
+  constructor(ports: OrderPorts, bucket: string, backfills: Backfills = 'once') {
     this.#ports = ports;
     this.#bucket = bucket;
     this.#backfills = backfills;
@@ -33,7 +35,7 @@ export class RowAppender {
   /** Writes the places of the rows that were added since the last call. */
   async save(): Promise<readonly PlacePage[]> {
     const rows = this.#unsaved.splice(0);
-    if (rows.length === 0 && !this.#backfills) return [];
+    if (rows.length === 0 && this.#backfills !== 'always') return [];
     const { time, stamp } = (this.#batch ??= await this.#begin(new Set(rows.map(({ key }) => key))));
     return this.#write(rows, time, stamp);
   }
@@ -43,7 +45,8 @@ export class RowAppender {
     const { engine } = this.#ports;
     const places = await readPlaces(engine, this.#bucket);
     const [time, nowMs] = [timeAfter(places), Math.floor(engine.clock.wallMs())];
-    if (this.#backfills || places.size === 0) await unlessUnreachable(this.#backfill(newKeys, time, nowMs));
+    const needsBackfill = this.#backfills === 'always' || (this.#backfills === 'once' && places.size === 0);
+    if (needsBackfill) await unlessUnreachable(this.#backfill(newKeys, time, nowMs));
     return { time: Math.max(nowMs, time + 1), stamp: Math.max(nowMs, highestStamp(places) + 1) };
   }
 

@@ -212,22 +212,23 @@ async function readProperties(
   const properties = new Map<string, RelatedKey[]>(names.map((name) => [name, []]));
   const keys = openKeys(engine);
   let isComplete = true;
+  const readAlways = async (name: KeyName): Promise<readonly RelatedKey[]> => {
+    // The key has few owners, and their absence must not prevent a backup.
+    const found = await unlessUnreachable(keys.export(name));
+    isComplete &&= found !== undefined && engine.ownersOf(name.bucket, name.key).length > 0;
+    return found?.siblings.some(isLive) === true ? [{ ...name, ...found }] : [];
+  };
+  const readRelated = async (name: KeyName): Promise<readonly RelatedKey[]> => {
+    const found = await keys.export(name);
+    return found.siblings.length > 0 ? [{ ...name, ...found }] : [];
+  };
   for (const [folder, related] of properties)
     for (const [bucket, { backup, keys: keysOf }] of Object.entries(FOLDER_PROPERTIES)) {
-      if (!settings.has(bucket)) continue;
-      const listKeys = async (): Promise<readonly string[]> => (await keysOf?.(engine, folder)) ?? [folder];
-      if (backup === 'alwaysRelated' && !isInternalBucket(folder))
-        for (const key of await listKeys()) {
-          // The key has few owners, and their absence must not prevent a backup.
-          const found = await unlessUnreachable(keys.export({ bucket, key }));
-          isComplete &&= found !== undefined && engine.ownersOf(bucket, key).length > 0;
-          if (found?.siblings.some(isLive) === true) related.push({ bucket, key, ...found });
-        }
-      else if (backup === 'related' && !isTeam)
-        for await (const { key, found } of readKeysInGroups(await listKeys(), (one) =>
-          keys.export({ bucket, key: one }),
-        ))
-          if (found.siblings.length > 0) related.push({ bucket, key, ...found });
+      const isAlways = backup === 'alwaysRelated' && !isInternalBucket(folder);
+      if (!settings.has(bucket) || !(isAlways || (backup === 'related' && !isTeam))) continue;
+      const read = (key: string) => (isAlways ? readAlways : readRelated)({ bucket, key });
+      for await (const { found } of readKeysInGroups((await keysOf?.(engine, folder)) ?? [folder], read))
+        related.push(...found);
     }
   return { properties, isComplete };
 }

@@ -295,14 +295,8 @@ class Run {
 
   async #prepare(file: ImportedFile, isNew: boolean): Promise<Write | Result> {
     const { step } = file;
-    const pending = step.isSibling ? undefined : this.#pending.get(step.at);
-    // The interrupted run made this write, or somebody has edited the key since. Neither is replaced.
-    const now = pending && (await this.#keys.read(keyNameOf(pending)));
-    if (pending !== undefined && now !== undefined && pending.dots !== dotsOf(now.siblings)) {
-      this.#place(step, pending, now.context);
-      await this.#bases?.setWritten(step, pending, (base) => file.hashesAfter(base));
-      return resultOf(pending);
-    }
+    const resumed = await this.#resume(file);
+    if (resumed !== undefined) return resumed;
     const isUnchanged = async (): Promise<boolean> => step.exported?.hash === (await file.hash());
     const earlier = await this.#bases?.find(step, file, step.exported && { ...step.exported, isUnchanged });
     if (earlier?.state === 'live' || earlier?.state === 'returning') {
@@ -320,6 +314,18 @@ class Run {
     const read = isNew ? NEVER_WRITTEN : await this.#keys.read(name);
     const former = read.siblings.some(isLive) ? undefined : await this.#formerTarget(step);
     return this.#compare(file, former ?? { name, read });
+  }
+
+  /** Returns a result if the interrupted run made this write, or somebody has edited the key since. Neither is replaced. */
+  async #resume(file: ImportedFile): Promise<Result | undefined> {
+    const { step } = file;
+    const pending = step.isSibling ? undefined : this.#pending.get(step.at);
+    if (pending === undefined) return undefined;
+    const { siblings, context } = await this.#keys.read(keyNameOf(pending));
+    if (pending.dots === dotsOf(siblings)) return undefined;
+    this.#place(step, pending, context);
+    await this.#bases?.setWritten(step, pending, (base) => file.hashesAfter(base));
+    return resultOf(pending);
   }
 
   /** The key that release 0.3.0 imported the file to, if it has a value and belongs to no other file of the plan. */

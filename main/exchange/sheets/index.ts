@@ -156,6 +156,7 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
     bucket,
     keyFields: folder.keyFields,
     knownFields: new Set([...(folder.fields ?? []), ...folder.declared.map(({ field }) => field)]),
+    hadRecords: folder.fields !== undefined,
     rowIds: table.ids,
     ...asExport,
     fileBases: exported,

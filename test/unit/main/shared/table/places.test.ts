@@ -22,9 +22,9 @@ test('1,000 drags into one gap each need one short place', () => {
     }
 });
 
-test('a row lands directly beside its neighbour, and appended rows come last', () => {
+test('a row lands directly beside its neighbour, and appended rows come last', async () => {
   const step = fc.tuple(origin, fc.constantFrom('before', 'after', 'append'), fc.nat());
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
       const places = [appendedRow('first', 1, 0)[1]];
       for (const [name, side, number] of steps) {
@@ -46,11 +46,13 @@ test('rows that two devices put into one gap leave room between them', () => {
   assert.ok(low! < between && between < high!);
 });
 
-test('pages join alike in any order', () => {
+test('pages join alike in any order', async () => {
   const page = fc.record({
     id: fc.string(),
     stamp: fc.integer({ min: -1, max: 1 }),
     places: fc.array(fc.tuple(fc.constantFrom('a', 'b'), fc.string())),
   });
-  fc.assert(fc.property(fc.array(page), (pages) => assert.deepEqual(joinPages(pages.toReversed()), joinPages(pages))));
+  await fc.assert(
+    fc.property(fc.array(page), (pages) => assert.deepEqual(joinPages(pages.toReversed()), joinPages(pages))),
+  );
 });
