@@ -203,7 +203,8 @@ test('the order survives exports, duplicates and backups', async (t) => {
   await rename(ada, 'Draw', 'Sketch');
   await drag(ada, 'Order', 'before', 'Sketch');
   const expected = ['Measure', 'Order', 'Sketch', 'Build'];
-  assert.deepEqual(await exported(team, ada), expected);
+  assert.deepEqual(await exported(team, ada, { inManualOrder: true }), expected);
+  assert.deepEqual(await exported(team, ada), expected.toSorted());
   await ada.call('awaitJob', { id: (await ada.call('duplicateFolder', { bucket, title: 'copy' })).id });
   assert.deepEqual(await orderOf(ada, 'copy'), expected);
 

@@ -78,8 +78,10 @@ interface StoredRecord {
 export interface TableExport extends Partial<Caller> {
   /** The id or name of a saved view, which replaces `only`. */
   readonly view?: string;
-  /** Exports only these keys, in this order. Default: all, in the manual order if the table has one. */
+  /** Exports only these keys, in this order. */
   readonly only?: readonly string[];
+  /** Without `view` and `only`: uses the table's manual order instead of that of the keys. */
+  readonly inManualOrder?: boolean;
   /** Names rows and linked rows by their current titles instead of their keys. */
   readonly titles?: boolean | undefined;
   /** Adds a last column from which an import knows the edited cells. */
@@ -94,7 +96,7 @@ export interface TableExport extends Partial<Caller> {
 export async function exportTable(
   team: Engine,
   bucket: string,
-  { only, view, me = null, mayRead, titles, base, fallback = false, onRecord }: TableExport = {},
+  { only, view, inManualOrder = false, me = null, mayRead, titles, base, fallback = false, onRecord }: TableExport = {},
 ): Promise<ExportedTable> {
   const engine = excusingSignedOff(team);
   const away = new OfflineDeviceCollector();
@@ -203,7 +205,7 @@ export async function exportTable(
     view === undefined
       ? { keys: only, disputed: [] }
       : await viewKeys(engine, bucket, criteria, { ...reader, versions: () => recordsOf(bucket) }, { me, mayRead });
-  const order = keys === undefined && { compare: byIndex(await readRowIndexes(engine, bucket)) };
+  const order = keys === undefined && inManualOrder && { compare: byIndex(await readRowIndexes(engine, bucket)) };
   for await (const { key, name, found } of everyNote(
     engine,
     { ...listing, ...order, onListed: keyCells.addListed },

@@ -30,6 +30,7 @@ export function sheetExport(engine: Engine, { bucket, format, keys: only }: Shee
     };
     const { away, isMaybeStale, ...table } = await exportTable(engine, bucket, {
       ...(only && { only }),
+      inManualOrder: true,
       titles: true,
       base: true,
       fallback: true,

@@ -66,9 +66,9 @@ test('12.50 is a number with two decimals, and a number cell in Excel', async ()
     { field: 'item', label: 'item', kind: 'text', inferredKind: 'text' },
     { field: 'price', label: 'price', kind: 'number', decimals: 2, inferredKind: 'number' },
   ]);
-  assert.equal((await csvOf('prices'))[1], 'saw,saw,12.50');
+  assert.equal((await csvOf('prices'))[2], 'saw,saw,12.50');
   const parts = unzipSync(await fileOf('prices', 'xlsx'));
-  assert.match(strFromU8(parts['xl/worksheets/sheet1.xml'] ?? assert.fail()), /<c r="C2" s="5"><v>12.5<\/v>/);
+  assert.match(strFromU8(parts['xl/worksheets/sheet1.xml'] ?? assert.fail()), /<c r="C3" s="5"><v>12.5<\/v>/);
   assert.match(strFromU8(parts['xl/styles.xml'] ?? assert.fail()), /numFmtId="165" formatCode="#,##0.00"/);
   assert.equal((await take('prices', file)).written, 0);
   await assertRoundTrips('prices');
