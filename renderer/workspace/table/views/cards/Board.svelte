@@ -11,7 +11,7 @@
   import { CardMoves } from './card-moves.svelte.ts';
   import CardList from './CardList.svelte';
   import CardSurface from './CardSurface.svelte';
-  import { lanesOf, OTHER_VALUES, type Lane } from './lanes.ts';
+  import { lanesOf, OTHER_VALUES, shownLanes, type Lane } from './lanes.ts';
   import { t } from './messages.ts';
   import NewCard from './NewCard.svelte';
   import Value from '../../../../content/columns/values/Value.svelte';
@@ -58,11 +58,11 @@
 >
   {#snippet children(overPlace)}
     <div class="board" data-drag-scrolls data-testid="board">
-      {#each lanes as lane (lane.id)}
+      {#each shownLanes(lanes) as lane (lane.id)}
         {const isOther = $derived(lane.id === OTHER_VALUES)}
         {const label = $derived(visible(lane.label))}
         <div
-          class={['lane pane-column', { plain: lane.value === undefined, empty: lane.rows.length === 0 }]}
+          class={['lane pane-column', { plain: lane.value === undefined }]}
           data-place={isOther ? undefined : lane.id}
           data-drop={overPlace === lane.id ? '' : undefined}
           data-testid="lane"
@@ -110,9 +110,6 @@
     min-height: 11rem;
     border-radius: var(--radius-l);
     background: var(--bg-sunken);
-  }
-  .plain.empty {
-    flex: 0 0 8.5rem;
   }
   h3 {
     min-height: 2.5rem;

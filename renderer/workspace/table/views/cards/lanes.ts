@@ -36,3 +36,8 @@ export function lanesOf(column: Pick<Column, 'spec' | 'valueOf'>, rows: readonly
     ...(other.length === 0 ? [] : [{ id: OTHER_VALUES, label: t('otherValues'), value: undefined, rows: other }]),
   ];
 }
+
+/** Omits the lane without a value while it is empty, unless it is the only one. The keyboard still moves a card there. */
+export function shownLanes(lanes: readonly Lane[]): readonly Lane[] {
+  return lanes.filter(({ id, rows }) => id !== NO_VALUE || rows.length > 0 || lanes.length === 1);
+}
