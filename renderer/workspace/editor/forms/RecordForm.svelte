@@ -1,5 +1,8 @@
 <script lang="ts">
+  import { Plus } from '@lucide/svelte';
   import { onMount, tick, type Snippet } from 'svelte';
+  import { columnAdders } from '../../../content/columns/column-adders.ts';
+  import Button from '../../../ui/controls/Button.svelte';
   import PeopleHere from '../../../ui/people/PeopleHere.svelte';
   import { colorOf } from '../../../ui/people/hue.ts';
   import { fieldPlainText, type RecordField } from '../../../../main/shared/fields/record.ts';
@@ -54,6 +57,9 @@
     columns.find(({ kind }) => kind === 'text')?.field ?? fields.find(({ kind }) => kind === 'text')?.name,
   );
   const isBlank = $derived(allFields.length + (record?.columns.length ?? 0) === 0);
+  /** A row of a table gets further fields as columns. */
+  const addColumn = $derived(record && columnAdders.get(record.schema.bucket));
+  const hasColumns = $derived(record?.columns.some(({ role }) => role !== 'body') ?? false);
   const startsInBody = $derived(
     firstTextField === undefined && record?.body !== undefined && record.columns.length > 0,
   );
@@ -79,14 +85,19 @@
     if (field instanceof HTMLTextAreaElement || field?.type === 'text') field.select();
   }
 
-  /** After a removal, focuses the next field, or else the previous one, or else the input for a new field. */
+  /** After a removal, focuses the next field, or else the previous one, or else the control that adds one. */
   async function focusPlace(index: number): Promise<void> {
     await tick();
     const row = rows?.children[Math.min(index, (rows?.children.length ?? 0) - 1)];
-    const field =
-      row?.querySelector<HTMLElement>(':scope > .name input') ??
-      document.querySelector<HTMLElement>('[data-testid="add-field-name"]');
-    field?.focus();
+    const field = row?.querySelector<HTMLElement>(':scope > .name input');
+    if (field) field.focus();
+    else focusAdder();
+  }
+
+  function focusAdder(): void {
+    rows?.parentElement
+      ?.querySelector<HTMLElement>('[data-testid="add-field-name"], [data-testid="row-add-column"]')
+      ?.focus();
   }
 </script>
 
@@ -120,10 +131,12 @@
       <span class="theirs">{visibleText(fieldPlainText(field))}</span>
     </p>
   {/each}
-  {#if isBlank && !app.isReader}
-    <p class="hint">{t('recordHint')}</p>
-  {/if}
-  {#if !form.entry.isLocked()}
+  {#if addColumn !== undefined}
+    <Button variant="ghost" data-testid="row-add-column" onclick={() => addColumn(focusAdder)}>
+      <Plus aria-hidden="true" />{t('addColumn')}
+    </Button>
+  {:else if !hasColumns && !form.entry.isLocked()}
+    {#if isBlank}<p class="hint">{t('recordHint')}</p>{/if}
     <FieldAdder
       {form}
       {names}

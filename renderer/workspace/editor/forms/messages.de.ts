@@ -41,6 +41,7 @@ export default {
     newField: 'Neues Feld',
     newFieldName: 'Name des neuen Felds',
     newFieldKind: 'Typ des neuen Felds',
+    addColumn: 'Spalte hinzufügen',
     addField: 'Feld hinzufügen',
     fieldAdded: 'Feld { $name } hinzugefügt',
     fieldName: 'Feldname',

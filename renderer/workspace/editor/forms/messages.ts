@@ -39,6 +39,7 @@ export const t = translator('formViews', {
   newField: 'New field',
   newFieldName: 'New field name',
   newFieldKind: 'New field type',
+  addColumn: 'Add column',
   addField: 'Add field',
   fieldAdded: 'Field { $name } added',
   fieldName: 'Field name',

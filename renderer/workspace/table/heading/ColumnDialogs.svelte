@@ -1,6 +1,7 @@
 <script lang="ts">
   /** Shows the open dialog of the column commands, and offers the commands in the palette. */
-  import { tick } from 'svelte';
+  import { tick, untrack } from 'svelte';
+  import { columnAdders } from '../../../content/columns/column-adders.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import { displayMessageOf } from '../../../client/client.ts';
   import { chunk } from '../../../ui/lazy-import.ts';
@@ -34,11 +35,25 @@
     );
   });
 
+  /** Replaces `onLeave` for a dialog that a row's page has opened. */
+  let leaveToPage: (() => void) | undefined;
+
   function close(): void {
     commands.dialog = null;
     // The dialog traps the focus until it is removed.
-    void tick().then(onLeave);
+    void tick().then(leaveToPage ?? onLeave);
+    leaveToPage = undefined;
   }
+
+  function addFromPage(onClosed: () => void): void {
+    commands.open({ name: 'add' });
+    if (commands.dialog !== null) leaveToPage = onClosed;
+  }
+
+  $effect(() => {
+    untrack(() => columnAdders.set(table.bucket, addFromPage));
+    return () => columnAdders.delete(table.bucket);
+  });
 
   $effect(() =>
     app.actions.offerGroup(visibleFolder(table.bucket), [
