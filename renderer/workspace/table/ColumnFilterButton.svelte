@@ -38,7 +38,16 @@
       collisionPadding={12}
       data-testid="column-filter-card"
     >
-      <ColumnFilterCard {table} {column} />
+      <div class="stack">
+        <h3>{t('filterTitle')}</h3>
+        <ColumnFilterCard {table} {column} />
+      </div>
     </Popover.Content>
   </Popover.Portal>
 </Popover.Root>
+
+<style>
+  h3 {
+    font-size: var(--size-s);
+  }
+</style>

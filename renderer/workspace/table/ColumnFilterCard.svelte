@@ -113,7 +113,6 @@
 </script>
 
 <div class="stack" bind:this={card}>
-  {#if !rule}<h3>{t('filterTitle')}</h3>{/if}
   {#if isDayRange}
     {#if !rule}
       <div class="quick">
@@ -187,9 +186,6 @@
 </div>
 
 <style>
-  h3 {
-    font-size: var(--size-s);
-  }
   .quick,
   .range {
     display: flex;

@@ -122,6 +122,8 @@ export class RecordTable {
   #reading: Promise<void> | undefined;
   #changesTimer: ReturnType<typeof setTimeout> | undefined;
   readonly #changed = new Set<string>();
+  /** The changed keys whose latest event is a write. */
+  readonly #written = new Set<string>();
   /** Unsaved edits by key and column. They are applied on top of every row that is fetched. */
   readonly #unsaved = new Map<string, Map<string, UnsavedCell>>();
   /** The unsaved fields of open pages, by key. `#unsaved` takes precedence. */
@@ -197,7 +199,8 @@ export class RecordTable {
         if (load !== this.#load) return;
         read.rows.push(...rows);
         read.others += page.others + page.rows.length - rows.length;
-        read.files.push(...(page.files ?? []));
+        const rowKeys = new Set(rows.map(({ key }) => key));
+        read.files.push(...(page.files ?? []), ...page.rows.flatMap(({ key }) => (rowKeys.has(key) ? [] : key)));
         for (const partition of page.partial ?? []) read.partial.add(partition);
         // Shows the rows each time their number doubles, so that they are sorted a few times rather than once per page.
         const added = read.rows.length - this.rows.length;
@@ -552,6 +555,8 @@ export class RecordTable {
     if (event.type === 'members' && this.partial.length > 0) void this.#reloadMissing();
     if (!isChange(event) || event.bucket !== this.bucket) return;
     this.#scheduleRefresh(event.key);
+    if (event.type === 'put') this.#written.add(event.key);
+    else this.#written.delete(event.key);
     const { others, files } = this.#unlisted;
     if (event.type === 'delete' && files.includes(event.key))
       this.#unlisted = { others: others - 1, files: files.filter((key) => key !== event.key) };
@@ -569,6 +574,17 @@ export class RecordTable {
     const keys = [...this.#changed];
     this.#changed.clear();
     await this.refresh(keys);
+    if (!this.#isClosed) this.#addUnlisted(keys.filter((key) => !this.#changed.has(key) && this.#written.delete(key)));
+  }
+
+  /** Counts the new notes and files among the keys, which have just been written and fetched. */
+  #addUnlisted(written: readonly string[]): void {
+    const { others, files } = this.#unlisted;
+    const added = new Set(written);
+    for (const key of [...files, ...[...this.#renames].flat()]) added.delete(key);
+    for (const { key } of this.rows) added.delete(key);
+    if (added.size > 0 && !this.isTruncated)
+      this.#unlisted = { others: others + added.size, files: [...files, ...added] };
   }
 }
 

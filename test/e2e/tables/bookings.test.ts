@@ -56,7 +56,7 @@ test('attachments and absent devices raise no alarm, and a wide table is printed
   await put('Notes/keys/Report.md', 'Results\n\n![Samples](view:Samples/)', 'text/markdown');
   const opened = await stage.open('#/keys/Samples');
   const { page } = opened;
-  await page.getByTestId('show-table').or(page.getByTestId('show-list')).waitFor();
+  await page.getByTestId('show-table').or(page.getByTestId('record-table')).waitFor();
   if (await page.getByTestId('show-table').isVisible()) await page.getByTestId('show-table').click();
   await page.getByTestId('table-others').getByText('1 note or file').waitFor();
 

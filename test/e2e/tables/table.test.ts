@@ -121,6 +121,8 @@ test('a table prints every row that matches its filter', TIMEOUT, async () => {
 });
 
 test('the choice of list or table view is remembered on the device', TIMEOUT, async () => {
+  const note = { headers: { 'content-type': 'text/markdown' }, body: 'Count the lamps in May.' };
+  await answered(() => stage.member().ask('PUT', '/v1/buckets/inventory/keys/About.md', note));
   const opened = await stage.open('#/keys/inventory');
   const { page } = opened;
   await page.getByTestId('show-list').click();

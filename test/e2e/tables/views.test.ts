@@ -198,7 +198,7 @@ test('a folder with columns and no records shows its headings, and a board offer
   await send('PUT', 'plans/columns', JSON.stringify({ columns: [{ field: 'Cost', kind: 'number' }] }));
   const opened = await stage.open('#/keys/plans');
   const { page } = opened;
-  await page.getByTestId('show-table').or(page.getByTestId('show-list')).waitFor();
+  await page.getByTestId('show-table').or(page.getByTestId('record-table')).waitFor();
   if (await page.getByTestId('show-table').isVisible()) await page.getByTestId('show-table').click();
   await page.getByTestId('column').getByText('Cost').waitFor();
   await assertAccessible(page, 'a table without records');

@@ -118,9 +118,11 @@ test('a row is merged, typed into, printed and listed with the values of its tab
   await shows('[data-print-sheet] td', /€32\.50\|Miller\|Glue\|.*Ben Ito\|Yes\|€227\.50$/);
   await page.evaluate(() => window.dispatchEvent(new Event('afterprint')));
 
+  const manual = { headers: { 'content-type': 'application/octet-stream' }, body: 'x' };
+  await answered(() => stage.member().ask('PUT', pathOf('stock', 'Manual.bin'), manual));
   await page.getByTestId('show-list').click();
   await shows('[data-testid=key-line]', /^In stock: 7 · Due: .* · Price: €32\.50 · Supplier: Miller · Group: Glue$/);
-  await page.getByTestId('key-row').click();
+  await page.getByTestId('key-row').filter({ hasText: 'Bell' }).click();
   await page.getByTestId('open-history').click();
   await shows('[data-testid=history-save]', /Price €31\.00 → €32\.50/);
   await screenshotThemes(page, 'cells-history');

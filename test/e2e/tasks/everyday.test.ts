@@ -201,7 +201,7 @@ test('a table without groups prints the total of its filtered rows', TIMEOUT, as
     await put(`Stock/keys/${key}`, JSON.stringify({ Count }), 'application/json');
   const opened = await stage.open('#/keys/Stock');
   const { page } = opened;
-  await page.getByTestId('show-table').or(page.getByTestId('show-list')).waitFor();
+  await page.getByTestId('show-table').or(page.getByTestId('record-table')).waitFor();
   if (await page.getByTestId('show-table').isVisible()) await page.getByTestId('show-table').click();
   await page.getByTestId('table-filter').fill('oak');
   await page.getByTestId('total').getByText('43', { exact: true }).waitFor();

@@ -8,6 +8,7 @@
   import Button from '../../../ui/controls/Button.svelte';
   import FilterChips from '../FilterChips.svelte';
   import type { RecordTable } from '../record-table.svelte.ts';
+  import FilterButton from './FilterButton.svelte';
   import { LAYOUT_ICONS } from './layouts.ts';
   import { t } from './messages.ts';
   import type { TableViews } from './table-views.svelte.ts';
@@ -114,7 +115,11 @@
     {/if}
   </div>
   {@render saveButtons()}
-  <div class="options"><ViewOptions {table} {views} /><ViewSwitch {folder} /></div>
+  <div class="options">
+    {#if views.layout !== 'table'}<FilterButton {table} />{/if}
+    <ViewOptions {table} {views} />
+    {#if table.others > 0}<ViewSwitch {folder} />{/if}
+  </div>
 </div>
 {#if table.columnFilters.size > 0}
   <div class="bar inline"><FilterChips {table} /></div>

@@ -56,6 +56,8 @@ export default {
    *[other] { $count } Zeilen
   }`,
 
+    filter: 'Filter',
+    filterBy: 'Filtern nach',
     changed: 'Nicht gespeichert',
     save: 'Speichern',
     reset: 'Zurücksetzen',

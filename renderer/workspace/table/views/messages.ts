@@ -54,6 +54,8 @@ export const t = translator('tableViews', {
    *[other] { $count } rows
   }`,
 
+  filter: 'Filter',
+  filterBy: 'Filter by',
   changed: 'Unsaved changes',
   save: 'Save',
   reset: 'Reset',
