@@ -2,12 +2,15 @@
   /** The Team screen: its name, its actions, and the tabs for members and the ring. */
   import type { MemberInfo, TeamNames } from '../../../main/contract/index.ts';
   import { CircleDashed, LogOut, MailOpen, Pencil, Stethoscope, UserPlus, Users } from '@lucide/svelte';
+  import { DropdownMenu } from 'bits-ui';
   import { displayMessageOf } from '../../client/client.ts';
   import { liveQuery } from '../../client/live-query.svelte.ts';
   import Badge from '../../ui/feedback/Badge.svelte';
   import Button from '../../ui/controls/Button.svelte';
   import IconButton from '../../ui/controls/IconButton.svelte';
   import Later from '../../ui/Lazy.svelte';
+  import MenuContent from '../../ui/MenuContent.svelte';
+  import MenuTrigger from '../../ui/MenuTrigger.svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
   import type { Route } from '../../context/screens.ts';
@@ -102,24 +105,35 @@
         <Button variant="primary" data-testid="rejoin" onclick={() => app.overlays.show('rejoin')}>
           <UserPlus aria-hidden="true" />{t('rejoin')}
         </Button>
-      {:else}
-        <Button variant="ghost" data-testid="leave-team" onclick={() => departure.ask({ kind: 'leave' })}>
-          <LogOut aria-hidden="true" />{t('leaveButton')}
+      {:else if app.isAdmin}
+        <Button variant="ghost" data-testid="open-invitations" onclick={() => app.overlays.show('invitations')}>
+          <MailOpen aria-hidden="true" />{t('invitations')}{#if open > 0}
+            &nbsp;<Badge tone="info" data-testid="invitations-open">
+              {open}
+            </Badge>
+          {/if}
         </Button>
-        {#if app.isAdmin}
-          <Button variant="ghost" data-testid="open-invitations" onclick={() => app.overlays.show('invitations')}>
-            <MailOpen aria-hidden="true" />{t('invitations')}{#if open > 0}
-              &nbsp;<Badge tone="info" data-testid="invitations-open">
-                {open}
-              </Badge>
-            {/if}
-          </Button>
-          <Button variant="primary" data-testid="invite" onclick={() => app.overlays.show('invite')}>
-            <UserPlus aria-hidden="true" />{t('invite')}
-          </Button>
-        {/if}
+        <Button variant="primary" data-testid="invite" onclick={() => app.overlays.show('invite')}>
+          <UserPlus aria-hidden="true" />{t('invite')}
+        </Button>
       {/if}
     </div>
+    {#if !app.isRemoved}
+      <div class="more">
+        <DropdownMenu.Root>
+          <MenuTrigger label={t('teamActions')} data-testid="team-actions" />
+          <MenuContent>
+            <DropdownMenu.Item
+              class="menu-item"
+              data-testid="leave-team"
+              onSelect={() => departure.ask({ kind: 'leave' })}
+            >
+              <LogOut size={16} aria-hidden="true" />{t('leaveAction')}
+            </DropdownMenu.Item>
+          </MenuContent>
+        </DropdownMenu.Root>
+      </div>
+    {/if}
   </header>
   <nav aria-label={t('team')}>
     {#each TABS as { screen, label, Icon } (screen)}
@@ -166,6 +180,9 @@
     min-width: 0;
     overflow-wrap: anywhere;
   }
+  .more {
+    margin-inline-start: calc(var(--space-2) - var(--space-4));
+  }
   p {
     color: var(--text-muted);
     font-variant-numeric: tabular-nums;
@@ -198,6 +215,7 @@
   @media (max-width: 30rem) {
     .button-row {
       display: grid;
+      order: 1;
       flex: 1 1 100%;
       grid-template-columns: repeat(auto-fit, minmax(10rem, 1fr));
     }

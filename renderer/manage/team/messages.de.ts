@@ -212,7 +212,7 @@ export default {
     renameHint:
       'Der Name ändert sich für das ganze Team. Einladungen, Sicherungen und ältere Ringleaf-Versionen behalten den ursprünglichen Namen „{ $name }“.',
 
-    leaveButton: 'Team verlassen…',
+    teamActions: 'Teamaktionen',
     leaveAction: 'Team verlassen…',
     leaveTitle: '{ $team } verlassen?',
     leaveText:
@@ -299,7 +299,8 @@ export default {
       [reader] Lesezugriff ausstehend
      *[editor] Schreibzugriff ausstehend
     }`,
-    mergeInto: 'Anderen Namen mit { $name } zusammenführen…',
+    personActions: 'Aktionen für { $name }',
+    mergeAction: 'Namen zusammenführen…',
     mergeTitle: 'Namen zusammenführen',
     mergeText: '{ $name } erhält die Zuweisungen, Erinnerungen und Erwähnungen des anderen Namens.',
     otherName: 'Anderer Name',

@@ -204,7 +204,7 @@ export const t = translator('team', {
   renameHint:
     'The name changes for the whole team. Invites, backups and older versions of Ringleaf keep the original name, “{ $name }”.',
 
-  leaveButton: 'Leave team…',
+  teamActions: 'Team actions',
   leaveAction: 'Leave team…',
   leaveTitle: 'Leave { $team }?',
   leaveText:
@@ -288,7 +288,8 @@ export const t = translator('team', {
     [reader] Read-only access pending
    *[editor] Edit access pending
   }`,
-  mergeInto: 'Merge another name into { $name }…',
+  personActions: 'Actions for { $name }',
+  mergeAction: 'Merge names…',
   mergeTitle: 'Merge names',
   mergeText: 'The other name’s assignments, reminders and mentions will move to { $name }.',
   otherName: 'Name to merge',

@@ -52,7 +52,10 @@ test('reminders follow a corrected name and a merged spelling', TIMEOUT, async (
 
   const anna = await stage.open('#/team');
   await card(anna.page, 'Ben Itō').getByText('Formerly Ben Ito').waitFor();
-  await card(anna.page, 'Ben Itō').getByTestId('merge-person').click();
+  await card(anna.page, 'Ben Itō').getByTestId('person-actions').click();
+  await anna.page.getByTestId('merge-person').waitFor();
+  await assertAccessible(anna.page, 'the menu of a person');
+  await anna.page.getByTestId('merge-person').click();
   await anna.page.getByLabel('Name to merge').fill('Benny');
   await assertAccessible(anna.page, 'merging names');
   await anna.page.keyboard.press('Enter');
@@ -62,7 +65,10 @@ test('reminders follow a corrected name and a merged spelling', TIMEOUT, async (
   await anna.page.getByTestId('merge-people-dialog').waitFor({ state: 'detached' });
   await anna.page.keyboard.press('Control+z');
   await card(anna.page, 'Ben Itō').getByText('Formerly Ben Ito', { exact: true }).waitFor();
-  await card(anna.page, 'Ben Itō').getByTestId('merge-person').click();
+  await card(anna.page, 'Ben Itō').getByTestId('person-actions').press('Enter');
+  await anna.page.locator('[data-testid=merge-person]:focus').waitFor();
+  await screenshot(anna.page, 'person-menu');
+  await anna.page.keyboard.press('Enter');
   await anna.page.getByLabel('Name to merge').fill('Benny');
   await screenshot(anna.page, 'merge-names');
   await anna.page.keyboard.press('Enter');

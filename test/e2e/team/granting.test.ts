@@ -101,6 +101,7 @@ test('a device that wrote before it heard of its demotion offers those changes a
   await stage.startAgain(1);
   const ben = await stage.open('#/team', stage.member(1));
   const { page } = ben;
+  await page.getByTestId('team-actions').click();
   await page.getByTestId('leave-team').click();
   await page.getByTestId('leave-kept').waitFor(SLOW);
   await screenshot(page, 'leave-kept');

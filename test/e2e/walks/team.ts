@@ -150,6 +150,7 @@ walk('an invited colleague joins, reads a note, and leaves', async (page, t) => 
   await guest.getByTestId('editor-text').getByText('Under the mat').waitFor();
 
   await teamMenu(guest, 'nav-team');
+  await click(guest, 'team-actions');
   await click(guest, 'leave-team');
   await guest
     .getByRole('dialog')

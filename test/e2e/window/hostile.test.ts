@@ -331,6 +331,7 @@ test('names in team, ring, activity, settings and palette stay distinct', TIMEOU
     .waitFor();
   await calm('the removal confirmation');
   await page.keyboard.press('Escape');
+  await page.getByTestId('team-actions').click();
   await page.getByTestId('leave-team').click();
   await page
     .getByTestId('departure-dialog')

@@ -187,8 +187,12 @@ test('dialogs over the trash, conflicts and a merge capture the keyboard', TIMEO
 
 test('dialogs over other screens capture the keyboard and restore focus', TIMEOUT, async () => {
   const page = await openAt('#/team', 'member');
-  await page.getByTestId('leave-team').focus();
-  await assertOwnsKeyboard(page, { open: press(page, 'Enter'), testid: 'departure-dialog', keys: ['i'] });
+  await page.getByTestId('team-actions').focus();
+  const leave = async (): Promise<void> => {
+    await page.keyboard.press('Enter');
+    await page.locator('[data-testid=leave-team]:focus').press('Enter');
+  };
+  await assertOwnsKeyboard(page, { open: leave, testid: 'departure-dialog', keys: ['i'] });
   await page.getByTestId('invite').focus();
   await assertOwnsKeyboard(page, { open: press(page, 'i'), testid: 'invite-dialog', keys: ['i'] });
   for (const [hash, ready, keys] of [

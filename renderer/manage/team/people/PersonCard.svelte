@@ -1,13 +1,15 @@
 <script lang="ts">
   /** A person's name, the controls for all of their devices, and the devices' rows. */
   import { Merge, UserMinus } from '@lucide/svelte';
+  import { DropdownMenu } from 'bits-ui';
   import type { Snippet } from 'svelte';
   import { visible } from '../../../../main/shared/visible.ts';
   import { formatNames } from '../../../client/format-names.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import Avatar from '../../../ui/people/Avatar.svelte';
   import Button from '../../../ui/controls/Button.svelte';
-  import IconButton from '../../../ui/controls/IconButton.svelte';
+  import MenuContent from '../../../ui/MenuContent.svelte';
+  import MenuTrigger from '../../../ui/MenuTrigger.svelte';
   import type { DeviceGroup } from './groups.ts';
   import PersonAccess from './PersonAccess.svelte';
   import { t } from '../messages.ts';
@@ -50,9 +52,14 @@
           </Button>
         {/if}
         {#if !app.isReader}
-          <IconButton label={t('mergeInto', { name })} data-testid="merge-person" onclick={() => onMerge(person.name)}>
-            <Merge />
-          </IconButton>
+          <DropdownMenu.Root>
+            <MenuTrigger label={t('personActions', { name })} data-testid="person-actions" />
+            <MenuContent>
+              <DropdownMenu.Item class="menu-item" data-testid="merge-person" onSelect={() => onMerge(person.name)}>
+                <Merge size={16} aria-hidden="true" />{t('mergeAction')}
+              </DropdownMenu.Item>
+            </MenuContent>
+          </DropdownMenu.Root>
         {/if}
       </div>
     {/if}
