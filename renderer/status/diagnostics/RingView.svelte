@@ -81,7 +81,7 @@
     <div class="words">
       {#if ring !== null}
         <p class={{ lacking: !isWhole }} data-testid="ring-coverage">
-          {coverageText(coverage, app.status?.quorum.n ?? 'all')}
+          {coverageText(coverage)}
         </p>
       {/if}
     </div>

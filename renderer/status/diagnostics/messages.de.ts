@@ -169,8 +169,9 @@ export default {
     owners: '{ $first }, dann { $others }',
     nobody: 'keine Mitglieder',
     allAvailable: `{ $copies ->
-      [one] Von jeder Partition ist die einzige Kopie verfügbar.
-     *[other] Von jeder Partition sind alle { $copies } Kopien verfügbar.
+      [one] Jedes Element liegt auf einem Gerät, das online ist.
+      [2] Jedes Element liegt auf 2 Geräten, und beide sind online.
+     *[other] Jedes Element liegt auf { $copies } Geräten, und alle sind online.
     }`,
     available: `{ $count ->
       [0] keine verfügbare Kopie
@@ -182,7 +183,6 @@ export default {
       [one] 1 hat { $available }
      *[other] { $count } haben { $available }
     }`,
-    tooFewDevices: 'Die Geräte reichen für { $copies } der { $wanted } gewünschten Kopien.',
     members: 'Mitglieder',
     selectMember: 'Nur Partitionen dieses Mitglieds anzeigen',
     ownMember: '{ $name } (dieses Gerät)',

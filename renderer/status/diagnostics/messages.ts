@@ -164,8 +164,9 @@ export const t = translator('diagnostics', {
   owners: '{ $first }, then { $others }',
   nobody: 'no members',
   allAvailable: `{ $copies ->
-    [one] Every partition’s only copy is available.
-   *[other] All { $copies } copies of every partition are available.
+    [one] Each item is stored on one device, which is online.
+    [2] Each item is stored on 2 devices, and both are online.
+   *[other] Each item is stored on { $copies } devices, and all are online.
   }`,
   available: `{ $count ->
     [0] no copies available
@@ -177,7 +178,6 @@ export const t = translator('diagnostics', {
     [one] 1 has { $available }
    *[other] { $count } have { $available }
   }`,
-  tooFewDevices: 'There are only enough devices for { $copies } of { $wanted } copies.',
   members: 'Members',
   selectMember: 'Show only this member’s partitions',
   ownMember: '{ $name } (this device)',

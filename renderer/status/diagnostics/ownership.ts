@@ -77,17 +77,8 @@ export function coverageOf(groups: readonly OwnerGroup[]): Coverage {
   return { partitions, copies, lacking };
 }
 
-/**
- * Summarizes replica availability.
- * @param wanted The team's default replica count.
- */
-export function coverageText(coverage: Coverage, wanted: number | 'all'): string {
-  const { copies } = coverage;
-  const text = availability(coverage);
-  return wanted !== 'all' && copies < wanted ? `${text} ${t('tooFewDevices', { copies, wanted })}` : text;
-}
-
-function availability({ partitions, copies, lacking }: Coverage): string {
+/** Summarizes replica availability. */
+export function coverageText({ partitions, copies, lacking }: Coverage): string {
   if (lacking.every((count) => count === 0)) return t('allAvailable', { copies });
   const available = (count: number): string => t('available', { count, copies });
   const uniform = lacking.indexOf(partitions);

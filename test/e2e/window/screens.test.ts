@@ -48,7 +48,7 @@ test('the ring shows which device holds what, also by keyboard and as a table', 
   const { page } = opened;
   await page.getByTestId('ring-drawing').waitFor();
   await soon(async () =>
-    assert.match(await page.getByTestId('ring-coverage').innerText(), /All 3 copies of every partition are available/),
+    assert.match(await page.getByTestId('ring-coverage').innerText(), /stored on 3 devices, and all are online/),
   );
   await soon(async () => assert.equal(await page.getByTestId('ring-seat').count(), 3));
   await soon(async () =>
@@ -136,14 +136,14 @@ test('the ring tracks member changes and stays visible when its member stops', T
   await screenshotThemes(page, 'ring-away');
   await assertAccessible(page, 'ring with an offline member');
   await stage.startAgain(2, samePlace(gone));
-  await page.getByTestId('ring-coverage').filter({ hasText: 'All 3 copies of every partition' }).waitFor(SLOW);
+  await page.getByTestId('ring-coverage').filter({ hasText: 'stored on 3 devices' }).waitFor(SLOW);
   await page.getByTestId('ring-traffic').filter({ hasText: 'No pending hints or transfers' }).waitFor(SLOW);
   assert.deepEqual(complaints, []);
   await opened.context.close();
 
   const alone = await stage.start('alone', ALONE);
   const single = await stage.openByKey('r', alone);
-  await single.page.getByTestId('ring-coverage').filter({ hasText: 'only copy is available' }).waitFor();
+  await single.page.getByTestId('ring-coverage').filter({ hasText: 'stored on one device' }).waitFor();
   await alone.kill();
   await single.page.getByTestId('engine-lost').waitFor();
   await soon(async () => assert.equal(await single.page.getByTestId('ring-seat').count(), 1));

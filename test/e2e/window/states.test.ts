@@ -303,6 +303,6 @@ test('every empty screen explains what it will show', TIMEOUT, async () => {
     await assertAccessible(page, `empty ${hash}`);
   }
   await goTo(page, '#/ring');
-  await page.getByTestId('ring-coverage').filter({ hasText: 'only copy is available' }).waitFor();
+  await page.getByTestId('ring-coverage').filter({ hasText: 'stored on one device' }).waitFor();
   await page.context().close();
 });
