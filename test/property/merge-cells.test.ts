@@ -77,11 +77,13 @@ test('a cell of a CSV file that two people changed is a question, however they s
       const results = resultsOf(model);
       const byMember = autoMerge(read.siblings, read.base)?.value;
       for (const [at, row] of base.entries()) {
-        const isAsked = asked.some(({ decisions }) =>
+        const isRowAsked = asked.some(({ decisions }) =>
           decisions.some(({ base }) => JSON.stringify(base).includes(`r${at}`)),
         );
         for (const [column, before] of row.entries()) {
           const written = new Set(versions.map((own) => own[at]?.[column]).filter((text) => text !== before));
+          const label = `r${at} › ${['release', 'at', 'on'][column]}`;
+          const isAsked = isRowAsked || asked.some(({ decisions }) => decisions[0].label === label);
           const isFormat = [...written].every((text) => spellingsOf(column, before).includes(text ?? ''));
           if (written.size > 1) assert.ok(isAsked || (isFormat && asked.some(({ id }) => id === 'spelling')));
           for (const text of written) {

@@ -1,4 +1,5 @@
 /** Detects the character between the cells of a text file. */
+import { essenceOf } from '../content-type.ts';
 import { readAmount } from '../merge/amounts.ts';
 import { csvRows } from './csv-rows.ts';
 
@@ -27,6 +28,17 @@ interface Split {
   readonly torn: number;
   /** The heading is a single cell, and the separator occurs only inside text, as in "Meier, Anna". */
   readonly isOneColumn: boolean;
+}
+
+export function isCsv(contentType: string): boolean {
+  return ['text/csv', TAB_TYPE].includes(essenceOf(contentType));
+}
+
+/** The separator that a file or its content type declares, or else the detected one. */
+export function fileSeparator(text: string, contentType: string): string {
+  return (
+    SEPARATOR_LINE.exec(text)?.[1] ?? (essenceOf(contentType) === TAB_TYPE ? TAB : detectSeparator(text).separator)
+  );
 }
 
 /**

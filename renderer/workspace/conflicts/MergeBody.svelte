@@ -7,7 +7,7 @@
   import { getMerge } from './merge.svelte.ts';
   import { t } from './messages.ts';
   import { disputantsOf } from './model/credits.ts';
-  import { passagesOf, type MergeModel } from './model/merge-model.ts';
+  import { passagesOf, type MergeModel, type NamedDecision } from './model/merge-model.ts';
   import type { Question } from './model/questions.ts';
   import { setNoteName } from './passages/note-context.ts';
   import KeepOrDelete from './questions/KeepOrDelete.svelte';
@@ -22,7 +22,9 @@
 
   const FIELD_KINDS: readonly DecisionKind[] = ['field', 'order', 'type'];
   const NAMES_MAX = 5;
-  const isField = ({ decisions }: Question): boolean => FIELD_KINDS.includes(decisions[0].kind);
+  /** The cells of a CSV file are asked about below their rows. */
+  const isField = ({ decisions }: Question): boolean =>
+    decisions.every(({ kind, tabular }: NamedDecision) => FIELD_KINDS.includes(kind) && tabular !== 'cell');
   const automatic = $derived(merge.automatic.filter(isField));
   const passages = $derived(passagesOf(model));
   const file = $derived(model.decisions.find(({ kind }) => kind === 'whole'));

@@ -1,7 +1,7 @@
 /** Display texts for questions, their values and clock warnings. */
 import type { MemberInfo } from '../../../main/contract/index.ts';
 import { formatClockOffset as offsetWords } from '../../client/doctor-text.ts';
-import type { Cell, Decision } from '../../../main/shared/merge/decision.ts';
+import { ABSENT, decimals, type Cell } from '../../../main/shared/merge/decision.ts';
 import { formatDuration } from '../../ui/format/durations.ts';
 import type { ClockEvidence } from './model/clock-evidence.ts';
 import { visibleText } from '../../../main/shared/visible.ts';
@@ -60,17 +60,16 @@ export function cellsText({ decisions }: Question, cells: readonly Cell[], links
 }
 
 /** Spells out a sum, as in `10 + 2 + 5 = 17`. */
-export function sumEquationText({ base, cells, sum }: Decision): string {
-  const from = base?.is === 'value' && typeof base.value === 'number' ? base.value : 0;
-  const changes = cells.flatMap((cell) =>
-    cell.is === 'value' && typeof cell.value === 'number' ? [cell.value - from] : [],
-  );
-  const terms = changes
-    .filter((change) => change !== 0)
-    .map((change) => `${change < 0 ? '−' : '+'} ${round(Math.abs(change))}`);
-  const result = String(sum ?? '');
-  if (terms.length > 3) return t('sumOfMany', { base: String(from), count: terms.length, result });
-  return `${from} ${terms.join(' ')} = ${result}`;
+export function sumEquationText({ base, cells, sum = 0, numberFormat }: NamedDecision): string {
+  const { read, write } = numberFormat ?? { read: (cell: Cell) => cell, write: String };
+  const [from = 0, ...values] = [base ?? ABSENT, ...cells]
+    .map(read)
+    .flatMap((cell) => (cell.is === 'value' && typeof cell.value === 'number' ? [cell.value] : []));
+  const terms = values
+    .filter((value) => value !== from)
+    .map((value) => `${value < from ? '−' : '+'} ${write(distance(value, from))}`);
+  if (terms.length > 3) return t('sumOfMany', { base: write(from), count: terms.length, result: write(sum) });
+  return `${write(from)} ${terms.join(' ')} = ${write(sum)}`;
 }
 
 export function clockEvidenceText({ kind, byMs }: ClockEvidence): string {
@@ -86,6 +85,6 @@ export function clockOffsetText(writer: Pick<MemberInfo, 'clockOffsetMs'> | unde
   return Math.abs(offsetMs) > OFF_MS ? t('clockOff', { offset: offsetWords(offsetMs) }) : undefined;
 }
 
-function round(value: number): number {
-  return Number(value.toPrecision(12));
+function distance(a: number, b: number): number {
+  return Number(Math.abs(a - b).toFixed(Math.min(12, Math.max(decimals(a), decimals(b)))));
 }

@@ -264,30 +264,39 @@ test('passages are formatted under their headings, and each change is taken by a
   await close(opened);
 });
 
-const prices = ({ tube = '6,50', saddle = '31,00', bell = '4,20', extra = '' }): string =>
+const prices = ({ tube = '6,50', saddle = '31,00', place = 'A', stock = '10', bell = '4,20', extra = '' }): string =>
   `Item;Shelf;Note;Stock;Price\r\n${['Chain', 'Pedal', 'Spoke', 'Rim', 'Tyre', 'Brake'].map((item) => `${item};A;;8;12,00\r\n`).join('')}` +
-  `Tube;A;;40;${tube}\r\nSaddle;A;"Leather;\nbrown";9;${saddle}\r\nBell;A;;15;${bell}\r\nLamp;A;;3;19,90\r\n${extra}`;
+  `Tube;A;;40;${tube}\r\nSaddle;${place};"Leather;\nbrown";${stock};${saddle}\r\nBell;A;;15;${bell}\r\nLamp;A;;3;19,90\r\n${extra}`;
 
 // @tier ci
-test('a CSV file asks about one row under its headings, and other rows merge with one click', TIMEOUT, async () => {
+test('a CSV file asks only about its disputed cells, and other rows merge with one click', TIMEOUT, async () => {
   const [lock, pump] = ['Lock;A;;5;24,00\r\n', 'Pump;A;;2;18,00\r\n'];
   await conflict('Prices.csv', 'text/csv', prices({}), [
-    prices({ tube: '6,90', saddle: '33,00' }),
-    prices({ saddle: '35,00', bell: '4,50', extra: lock }),
+    prices({ tube: '6,90', saddle: '33,00', stock: '9' }),
+    prices({ saddle: '35,00', stock: '9', place: 'B', bell: '4,50', extra: lock }),
   ]);
   for (const key of ['North.csv', 'South.csv'])
     await conflict(key, 'text/csv', prices({}), [prices({ tube: '6,90' }), prices({ saddle: '35,00', extra: pump })]);
   const merged = prices({ tube: '6,90', saddle: '35,00', extra: pump });
   const opened = await stage.open('#/conflicts/Lab/Prices.csv');
   const { page } = opened;
-  const { card, check, save } = stepsOn(page);
-  const option = card('Row 9').locator('label', { hasText: '35,00' });
-  await option.click();
-  assert.equal(await page.getByTestId('merge-card').count(), 1);
-  assert.deepEqual(await option.locator('th').allTextContents(), ['Item', 'Shelf', 'Note', 'Stock', 'Price']);
-  assert.deepEqual(await option.locator('ins').allTextContents(), ['35,00']);
+  const { check, save } = stepsOn(page);
+  const cell = (heading: string) => page.locator(`[data-label="Saddle › ${heading}"]`);
+  const result = page.getByTestId('row-result');
+  await cell('Stock').getByTestId('take-sum').filter({ hasText: '10 − 1 − 1 = 8' }).click();
+  assert.equal(await page.getByRole('radiogroup').count(), 2);
+  assert.deepEqual(await result.locator('th').allTextContents(), ['Item', 'Shelf', 'Note', 'Stock', 'Price']);
+  await result.locator('mark').waitFor();
   await check('csv');
-  await save('Prices.csv', prices({ tube: '6,90', saddle: '35,00', bell: '4,50', extra: lock }));
+  for (const key of ['j', 'e']) await page.keyboard.press(key);
+  await cell('Price').locator('textarea:focus').waitFor();
+  await page.keyboard.type('34,00');
+  await page.keyboard.press('Enter');
+  await soon(async () => assert.deepEqual(await result.locator('ins').allTextContents(), ['B', '8', '34,00']));
+  await save(
+    'Prices.csv',
+    prices({ tube: '6,90', saddle: '34,00', place: 'B', stock: '8', bell: '4,50', extra: lock }),
+  );
 
   await goTo(page, '#/conflicts/Lab/North.csv');
   await page.getByTestId('automatic-passage').filter({ hasText: 'Pump' }).waitFor();

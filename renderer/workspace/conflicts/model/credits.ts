@@ -7,11 +7,13 @@ import { placesInText, placesInValue, tokensOf } from '../../../../main/shared/m
 import type { ChangePlace, ValuePath } from '../../../../main/shared/merge/change-places.ts';
 import { ABSENT, sameCell, type Cell, type Decision } from '../../../../main/shared/merge/decision.ts';
 import { canonical, isObject, member, parseLossless, type Json } from '../../../../main/shared/merge/json-value.ts';
-import { textIn } from '../../../../main/shared/merge/text-merge.ts';
+import { decisionsAmong, textIn } from '../../../../main/shared/merge/text-merge.ts';
 import { mergeKindOf } from '../../../../main/shared/merge/versions.ts';
 import { asText } from '../../../client/sibling.ts';
 import { writerNames } from '../../../client/writer-lists.ts';
 import { t } from '../messages.ts';
+import { sourceRows } from '../tabular/csv-file.ts';
+import type { CellPosition } from '../tabular/row-decision.ts';
 import { authorNames, columnNames } from './column-names.ts';
 import { passagesOf, type MergeModel, type MergeRead, type NamedDecision } from './merge-model.ts';
 import type { Option, Question } from './questions.ts';
@@ -119,9 +121,10 @@ export class Credits {
     });
   }
 
-  #placesOf(decision: Decision, column: number, part: TextPart | undefined): readonly ChangePlace[] {
-    const { id, kind, base, cells } = decision;
+  #placesOf(decision: NamedDecision, column: number, part: TextPart | undefined): readonly ChangePlace[] {
+    const { id, kind, base, cells, position } = decision;
     if (kind === 'type') return [];
+    if (position !== undefined) return this.#placesInRow(position, column);
     const path = kind === 'text' ? this.#textPath() : (JSON.parse(id.slice(kind.length)) as ValuePath);
     const somewhere = { path, is: 'somewhere' } as const;
     if (kind === 'order') return [somewhere];
@@ -131,6 +134,18 @@ export class Credits {
     if (start === undefined) return [somewhere];
     const { lead, before, after } = part ?? { lead: '', before: textIn(base ?? ABSENT), after: textIn(cell) };
     return before === after ? [] : [somewhere, ...placesInText(path, before, after, start + tokensOf(lead).length)];
+  }
+
+  /** A cell of a CSV file is a part of its row's text. */
+  #placesInRow(cell: CellPosition, column: number): readonly ChangePlace[] {
+    const row = decisionsAmong(passagesOf(this.#model)).find(({ id }) => id === cell.row);
+    const separator = this.#model.table?.separator;
+    if (row === undefined || separator === undefined) return [];
+    const [before = [], after = []] = [row.base, row.cells[column]].map(
+      (one) => sourceRows(textIn(one ?? ABSENT), separator)[0]?.sources,
+    );
+    const lead = [...after.slice(0, cell.column), ''].join(separator);
+    return this.#placesOf(row, column, { lead, before: before[cell.column] ?? '', after: after[cell.column] ?? '' });
   }
 
   #textPath(): ValuePath {

@@ -13,13 +13,14 @@ export function inDisplayOrder(model: MergeModel, selfId: string, seen: readonly
   const order = shownOrder(model.columns, selfId, seen);
   const placeOf = new Map(order.map((column, place) => [column, place]));
   const turned = new Map(model.decisions.map((decision) => [decision.id, reorder(decision, order, placeOf)]));
-  const shown = (decision: Decision): Decision => turned.get(decision.id) ?? decision;
+  const shown = (decision: Decision): Decision => turned.get(decision.id) ?? reorder(decision, order, placeOf);
+  const isBody = ({ kind }: Decision): number => Number(model.kind === 'json' && kind === 'text');
   const { body } = model;
   return {
     ...model,
     columns: inOrder(model.columns, order),
     // A record's body stands below its other fields.
-    decisions: model.decisions.map(shown).toSorted((a, b) => Number(a.kind === 'text') - Number(b.kind === 'text')),
+    decisions: model.decisions.map(shown).toSorted((a, b) => isBody(a) - isBody(b)),
     ...(model.existence !== undefined && { existence: shown(model.existence) }),
     ...(body.kind === 'text' && {
       body: {

@@ -3,10 +3,10 @@
  * is only guessed keeps it too, because a conversion would make a wrong guess permanent.
  */
 import type { Encoding, Sibling } from '../../../../main/contract/index.ts';
+import { isCsv } from '../../../../main/shared/csv/separator.ts';
 import { encodeText, markedCharset } from '../../../../main/shared/decode-text.ts';
 import { BYTE_ORDER_MARK } from '../../../../main/shared/merge/json-source.ts';
 import { fromBase64, toBase64 } from '../../../client/base64.ts';
-import { isCsv } from '../tabular/csv-file.ts';
 
 export interface FileEncoding {
   readonly charset: string;

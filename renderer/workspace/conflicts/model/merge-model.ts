@@ -1,5 +1,6 @@
 /** The shared merge model, with author details and with field names that are safe to display. */
 import type { Api, ColumnSpec, KeyName, ReadResult, Sibling, TableSchema } from '../../../../main/contract/index.ts';
+import { isCsv } from '../../../../main/shared/csv/separator.ts';
 import { declaredFields } from '../../../../main/shared/fields/column-types.ts';
 import { withCurrentNames } from '../../../../main/shared/columns/renamed-record.ts';
 import { bodyFieldOf } from '../../../../main/shared/merge/body-field.ts';
@@ -18,7 +19,6 @@ import { checklistModel, isChecklistMerge } from '../checklists/item-decisions.t
 import type { ChecklistDecision } from '../checklists/items.ts';
 import { NoteStructure, type Enclosure, type TextStructure } from '../passages/note-structure.ts';
 import { fileEncodingOf, type FileEncoding } from './file-encoding.ts';
-import { isCsv } from '../tabular/csv-file.ts';
 import { csvStructure, mergeCsv, type CsvTable } from '../tabular/csv-merge.ts';
 import { hasGarbledCsv } from '../tabular/garbled-text.ts';
 import { withListsSplit } from '../tabular/json-lists.ts';
@@ -71,11 +71,9 @@ function modelByContent(input: MergeInput<Column>, fields: Fields): MergeModel {
   if (csv === undefined) return withListsSplit(modelOf(input, fields));
   const { passages, table } = csv;
   const model = modelWithBody(input, { kind: 'text', passages });
-  const decisions = model.decisions.toSpliced(
-    Number(model.existence !== undefined),
-    0,
-    ...(table.spelling ? [table.spelling] : []),
-  );
+  const decisions = model.decisions
+    .flatMap((one: RowDecision) => one.byCell?.decisions ?? one)
+    .toSpliced(Number(model.existence !== undefined), 0, ...(table.spelling ? [table.spelling] : []));
   return { ...model, decisions, table };
 }
 

@@ -82,7 +82,7 @@ export function reduce(state: Resolution, action: Action): Resolution {
 }
 
 /** The result of a decision; `undefined` if it is open or its edit is invalid. */
-export function chosenCell(model: MergeModel, decision: Decision, choices: Choices): Cell | undefined {
+export function chosenCell(model: MergeModel, decision: NamedDecision, choices: Choices): Cell | undefined {
   const choice = choices[decision.id];
   if (choice === undefined) return decision.verdict.state === 'auto' ? decision.verdict.take : undefined;
   switch (choice.take) {
@@ -93,7 +93,9 @@ export function chosenCell(model: MergeModel, decision: Decision, choices: Choic
     case 'side':
       return decision.sides?.[choice.index]?.cell;
     case 'sum':
-      return decision.sum === undefined ? undefined : cellOf(decision.sum);
+      return decision.sum === undefined
+        ? undefined
+        : cellOf(decision.numberFormat?.write(decision.sum) ?? decision.sum);
     case 'both':
       return bothOf(decision);
     case 'phrases':

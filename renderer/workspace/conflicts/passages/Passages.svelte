@@ -2,7 +2,8 @@
   /** The text being merged, with each question and each automatic change in its place. */
   import { decisionsAmong, type Passage } from '../../../../main/shared/merge/text-merge.ts';
   import { getMerge } from '../merge.svelte.ts';
-  import { structureOf } from '../model/merge-model.ts';
+  import { structureOf, type NamedDecision } from '../model/merge-model.ts';
+  import DisputedRow from '../tabular/DisputedRow.svelte';
   import AutomaticPassage from './AutomaticPassage.svelte';
   import CauseQuestion from './CauseQuestion.svelte';
   import PassageQuestion from './PassageQuestion.svelte';
@@ -25,7 +26,10 @@
       <SettledText text={passage.text} passage={index} isLast={index === passages.length - 1} {structure} />
     {:else}
       {const question = $derived(merge.questionOf(passage.decision.id))}
-      {#if question?.isAutomatic}
+      {const row: NamedDecision = $derived(passage.decision)}
+      {#if row.byCell !== undefined && structure !== undefined}
+        <DisputedRow row={{ ...row, enclosure: structure.enclosureOf(index) }} />
+      {:else if question?.isAutomatic}
         <AutomaticPassage {question} />
       {:else if question !== undefined && question.id !== passage.decision.id}
         {const decision = $derived(question.decisions.find(({ id }) => id === passage.decision.id) ?? passage.decision)}

@@ -7,6 +7,7 @@ import { readAmount, type DecimalMark } from '../../../../main/shared/merge/amou
 
 /** 0 reads a decimal point, and the day before the month. 1 reads a decimal comma, and the month before the day. */
 export type Convention = 0 | 1;
+export const CONVENTIONS = [0, 1] as const;
 
 export interface Readings {
   readonly kind: 'number' | 'date' | 'other';

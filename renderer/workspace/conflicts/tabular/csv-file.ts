@@ -1,7 +1,6 @@
 /** Splits a CSV file into rows that keep their source text, and writes merged rows in the file's own format. */
-import { essenceOf } from '../../../../main/shared/content-type.ts';
 import { csvRows } from '../../../../main/shared/csv/csv-rows.ts';
-import { detectSeparator, SEPARATOR_LINE, TAB, TAB_TYPE } from '../../../../main/shared/csv/separator.ts';
+import { fileSeparator } from '../../../../main/shared/csv/separator.ts';
 import { BYTE_ORDER_MARK } from '../../../../main/shared/merge/json-source.ts';
 import type { Column } from '../../../../main/shared/merge/versions.ts';
 import type { Row } from './row-origins.ts';
@@ -13,6 +12,12 @@ export interface SourceRow extends Row {
   readonly sources: readonly string[];
   readonly lineEnd: string;
   readonly hasStrayQuote: boolean;
+}
+
+export interface WrittenCell {
+  readonly value: string;
+  /** The value with its quotes. */
+  readonly source: string;
 }
 
 export interface CsvFormat {
@@ -32,14 +37,9 @@ export interface CsvEnclosure {
 
 const TITLE_ROWS_MAX = 10;
 
-export function isCsv(contentType: string): boolean {
-  return ['text/csv', TAB_TYPE].includes(essenceOf(contentType));
-}
-
 export function formatOf({ value, contentType }: Column): CsvFormat {
   const text = withoutMark(value);
-  const separator =
-    SEPARATOR_LINE.exec(text)?.[1] ?? (essenceOf(contentType) === TAB_TYPE ? TAB : detectSeparator(text).separator);
+  const separator = fileSeparator(text, contentType);
   const [first] = csvRows(text, separator);
   return {
     separator,
@@ -67,6 +67,15 @@ export function cellsOf(values: readonly string[]): Row {
   const cells = new Map<string, string>();
   for (const [column, value] of values.entries()) if (value !== '') cells.set(String(column), value);
   return { content: JSON.stringify(values), cells, name: values[0]?.trim() ?? '' };
+}
+
+export function writtenCell({ values, sources }: SourceRow, column: number): WrittenCell {
+  return { value: values[column] ?? '', source: sources[column] ?? '' };
+}
+
+/** @param isQuoted Also quotes a value that needs no quotes. */
+export function cellSource(value: string, separator: string, isQuoted = false): string {
+  return isQuoted || value.includes(separator) || /["\r\n]/.test(value) ? `"${value.replaceAll('"', '""')}"` : value;
 }
 
 /** The source text of each row, with its line ending. */

@@ -2,20 +2,25 @@
  * Merges the versions of a CSV file by the meaning of their cells. Only the window does so: members merge its lines as
  * any text's. The passages are in the base's spelling, and are written again in the chosen one when the file is saved.
  */
+import { isCsv } from '../../../../main/shared/csv/separator.ts';
 import { cellOf, decide, DELETED_CELL, sameCell } from '../../../../main/shared/merge/decision.ts';
 import type { Cause, Cell, Decision, Verdict } from '../../../../main/shared/merge/decision.ts';
 import { buildText, textIn, type Passage } from '../../../../main/shared/merge/text-merge.ts';
 import type { MergeInput } from '../../../../main/shared/merge/versions.ts';
 import type { TextStructure } from '../passages/note-structure.ts';
-import { fileText, formatOf, headerOf, isCsv, passageLine, sourceRows, splitRows } from './csv-file.ts';
+import { DisputedRow } from './csv-cells.ts';
+import { fileText, formatOf, headerOf, passageLine, sourceRows, splitRows } from './csv-file.ts';
 import type { CsvFormat } from './csv-file.ts';
 import {
+  editedRow,
+  isAskedByCell,
   isMergedByCell,
   joinedRows,
   renumberedRows,
   runsOf,
   textOf,
   versionRows,
+  versionWithAll,
   type Run,
   type RunFormat,
 } from './csv-runs.ts';
@@ -47,6 +52,13 @@ interface CsvMerge {
   readonly table: CsvTable;
 }
 
+interface Layout {
+  /** The format of the passages. */
+  readonly shown: RunFormat;
+  readonly headings: readonly string[];
+  readonly hasHeader: (run: Run) => boolean;
+}
+
 /** Returns `undefined` unless several versions are CSV files. Without a base, rows are aligned to the first version. */
 export function mergeCsv(input: MergeInput): CsvMerge | undefined {
   const living = input.columns.filter(({ deleted }) => !deleted);
@@ -69,7 +81,7 @@ export function mergeCsv(input: MergeInput): CsvMerge | undefined {
   const deletions = input.columns.map(({ deleted }) => deleted);
   const choice = spellingChoiceOf(slots, spellings, deletions, input.base !== undefined);
   const shown = { ...format, spelling: choice && spellings[0] };
-  const passages = passagesOf(input, runs, shown, hasHeader);
+  const { passages, disputedRows } = passagesOf(input, runs, { shown, headings, hasHeader });
   const chosenBy = (cellFor: (decision: Decision) => Cell | undefined): Spelling => {
     const cell = choice && cellFor(choice.decision);
     return spellings[choice?.cells.findIndex((one) => cell && sameCell(one, cell)) ?? 0] ?? spellings[0];
@@ -82,10 +94,17 @@ export function mergeCsv(input: MergeInput): CsvMerge | undefined {
     separatorFor: (cellFor) => chosenBy(cellFor).dialect.separator,
     write(cellFor) {
       const spelling = chosenBy(cellFor);
-      if (spelling === spellings[0]) return fileText(buildText(passages, cellFor), format);
+      if (spelling === spellings[0]) {
+        const rowFor = ({ byCell }: RowDecision): Cell | undefined => byCell && cellOf(byCell.write(cellFor));
+        return fileText(
+          buildText(passages, (decision) => rowFor(decision) ?? cellFor(decision)),
+          format,
+        );
+      }
       const saved = { ...format, separator: spelling.dialect.separator, spelling };
       const texts = runs.map((run, at) => {
-        const passage = passages[at];
+        const [passage, disputed] = [passages[at], disputedRows.get(run)];
+        if (disputed !== undefined) return disputed.write(cellFor, saved);
         if (passage?.is !== 'decision') return textOf(run, versionRows(run), saved);
         const text = textIn(cellFor(passage.decision));
         // Rows that look alike in the base's spelling may differ in the chosen one.
@@ -150,13 +169,13 @@ function wholeFile(input: MergeInput, base: string, format: CsvFormat, headings:
 function passagesOf(
   input: MergeInput,
   runs: readonly Run[],
-  format: RunFormat,
-  hasHeader: (run: Run) => boolean,
-): readonly Passage[] {
+  { shown: format, headings, hasHeader }: Layout,
+): { readonly passages: readonly Passage[]; readonly disputedRows: ReadonlyMap<Run, DisputedRow> } {
+  const disputedRows = new Map<Run, DisputedRow>();
   const causes = new Map<Dispute<MeantRow>, Cause>();
   const renumbered = renumberedRows(runs.flatMap(({ slots }) => slots));
   const isJoinable = (run: Run): boolean => !hasHeader(run) && isMergedByCell(run, renumbered);
-  return runs.map((run, index): Passage => {
+  const passages = runs.map((run, index): Passage => {
     const { slots, dispute } = run;
     const text = textOf(run, versionRows(run), format);
     if (changersOf(slots[0]).length === 0) return { is: 'settled', text };
@@ -174,16 +193,31 @@ function passagesOf(
     if (dispute !== undefined && dispute.slots.length > slots.length && !causes.has(dispute))
       causes.set(dispute, { id, kind: 'line', line: rowsIn(slots[0])[0]?.values.find(Boolean) ?? '' });
     const cause = dispute && causes.get(dispute);
+    const edited = input.base && !hasHeader(run) ? editedRow(run) : undefined;
+    const byCell =
+      edited && isAskedByCell(edited, renumbered)
+        ? new DisputedRow(run, edited, { id, versions: input.columns, headings, shown: format })
+        : undefined;
+    if (byCell !== undefined) disputedRows.set(run, byCell);
+    const take = edited && compared.cells[versionWithAll(run, edited)];
+    const agreed: Verdict | undefined = take && {
+      state: 'auto',
+      rule: 'changed-alike',
+      by: changersOf(slots[0]),
+      take,
+    };
     const decision: RowDecision = {
       ...compared,
       id,
       label: labelOf(run),
       tabular: hasHeader(run) ? 'header' : 'rows',
-      ...(dispute && input.base && { verdict: verdictOf(run, dispute, format, isJoinable(run)) }),
+      ...(dispute && input.base && { verdict: agreed ?? verdictOf(run, dispute, format, isJoinable(run)) }),
       ...(cause && { cause }),
+      ...(byCell && { byCell }),
     };
     return { is: 'decision', decision };
   });
+  return { passages, disputedRows };
 }
 
 /** Returns `undefined` if no version differs. */

@@ -5,6 +5,7 @@
 import { groupBy } from '../../../../main/shared/group-by.ts';
 import { cellOf, decide, DELETED_CELL, type Cell } from '../../../../main/shared/merge/decision.ts';
 import { inNotation, isSameNotation } from './cell-notation.ts';
+import { cellSource, writtenCell, type WrittenCell } from './csv-file.ts';
 import { meantRow, type CsvVersion, type Dialect, type MeantRow } from './csv-versions.ts';
 import { t } from './messages.ts';
 import type { RowDecision } from './row-decision.ts';
@@ -164,7 +165,7 @@ export function spelledCells(
   slot: Slot<MeantRow> | undefined,
   { row, edits }: MergedRow,
   spelling: Spelling,
-): readonly { readonly value: string; readonly source: string }[] {
+): readonly WrittenCell[] {
   const models = rowsWith(slot, spelling);
   const same = edits === undefined ? models.find(({ content }) => content === row.content) : undefined;
   const width =
@@ -174,19 +175,17 @@ export function spelledCells(
     const meaning = meaningAt(origin, column);
     const candidates = models.includes(origin) ? [origin] : models;
     const model = candidates.find((one) => meaningAt(one, column) === meaning);
-    if (model === undefined) return convertedCell(origin, column, spelling.dialect);
-    return { value: model.values[column] ?? '', source: model.sources[column] ?? '' };
+    return model === undefined ? convertedCell(origin, column, spelling.dialect) : writtenCell(model, column);
   });
 }
 
-function convertedCell(row: MeantRow, column: number, { separator, columns }: Dialect) {
-  const [text, source] = [row.values[column] ?? '', row.sources[column] ?? ''];
+function convertedCell(row: MeantRow, column: number, { separator, columns }: Dialect): WrittenCell {
+  const { value: text, source } = writtenCell(row, column);
   const [from, to] = [row.dialect.columns[column], columns[column]];
   const [meaning = ''] = meaningAt(row, column).split(AS_WRITTEN);
   const value = from && to ? inNotation(text, meaning, from, to) : text;
   if (value === text && row.dialect.separator === separator) return { value, source };
-  const needsQuotes = value.includes(separator) || /["\r\n]/.test(value);
-  return { value, source: needsQuotes ? `"${value.replaceAll('"', '""')}"` : value };
+  return { value, source: cellSource(value, separator) };
 }
 
 /** The first respelling in each of a few columns. */

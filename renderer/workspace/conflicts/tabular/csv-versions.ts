@@ -7,6 +7,7 @@ import { withFullYear } from '../../../../main/shared/fields/spellings.ts';
 import type { Column } from '../../../../main/shared/merge/versions.ts';
 import {
   comparedMeaningOf,
+  CONVENTIONS,
   evidentConvention,
   meaningOf,
   readCell,
@@ -50,7 +51,6 @@ interface ReadColumn {
   readonly convention: Convention | undefined;
 }
 
-const CONVENTIONS = [0, 1] as const;
 /** The most that one cell adds to `agreements`. */
 const ONE_CELL = 2;
 

@@ -6,7 +6,7 @@
 import type { Sibling } from '../../../../main/contract/index.ts';
 import { fromBase64 } from '../../../client/base64.ts';
 import { asText } from '../../../client/sibling.ts';
-import { isCsv } from './csv-file.ts';
+import { isCsv } from '../../../../main/shared/csv/separator.ts';
 import { decodeAs } from '../../../../main/shared/decode-text.ts';
 
 const WORD = /[A-Za-z\P{ASCII}]+/gu;

@@ -12,17 +12,13 @@ import {
 import type { Json } from '../../../../main/shared/merge/json-value.ts';
 import { modelWithBody, type MergeModel } from '../../../../main/shared/merge/merge-model.ts';
 import type { Column } from '../../../../main/shared/merge/versions.ts';
-import { visible } from '../../../../main/shared/visible.ts';
-import { t } from './messages.ts';
-import type { RowDecision } from './row-decision.ts';
+import { rowTitle, type RowDecision } from './row-decision.ts';
 import type { Row } from './row-origins.ts';
-import { alignRows, cellSources, changersOf, rowsIn, type Dispute, type Slot } from './row-slots.ts';
+import { alignRows, cellChanges, changersOf, rowsIn, type Dispute, type Slot } from './row-slots.ts';
 
 interface Entry extends Row {
   readonly value: Json;
 }
-
-const TITLE_CHARS_MAX = 60;
 
 export function withListsSplit<C extends Column>(model: MergeModel<C>): MergeModel<C> {
   if (model.body.kind !== 'json') return model;
@@ -101,19 +97,18 @@ function titleOf(slot: Slot<Entry>): string {
   const text = membersOf(rowsIn(slot)[0]?.value)
     .map(([, value]) => value)
     .find(isText);
-  return text === undefined || text.length > TITLE_CHARS_MAX
-    ? t('row', { number: String(slot.at + 1) })
-    : visible(text);
+  return rowTitle(text, slot.at);
 }
 
 /** Offers "Keep both" if the versions only inserted entries, or edited different members of one object. */
 function verdictOf(slot: Slot<Entry>, dispute: Dispute<Entry>, isInsertion: boolean): Verdict {
   const verdict = { state: 'choose', why: dispute.why } as const;
   if (isInsertion) return { ...verdict, joined: cellOf(rowsIn(slot)[0]?.value) };
-  const edited = cellSources(dispute);
-  if (edited === undefined || !rowsIn(slot).every(({ value }) => isObject(value))) return verdict;
+  const edited = [...(cellChanges(dispute) ?? [])];
+  const areApart = edited.length > 1 && edited.every(([, entries]) => entries.length === 1);
+  if (!areApart || !rowsIn(slot).every(({ value }) => isObject(value))) return verdict;
   const members = new Map(membersOf(slot.base?.value));
-  for (const [name, { value }] of edited) {
+  for (const [name, [{ value }]] of edited) {
     const inner = isObject(value) ? member(value, name) : undefined;
     if (inner === undefined) members.delete(name);
     else members.set(name, inner);

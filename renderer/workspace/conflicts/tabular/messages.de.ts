@@ -9,6 +9,7 @@ export default {
       [one] Neue Zeile
      *[other] Neue Zeilen
     }`,
+    column: 'Spalte { $number }',
     columns: 'Spalten',
     spelling: 'Format',
     separator: `{ $name ->

@@ -7,6 +7,7 @@ export const t = translator('tabular', {
     [one] New row
    *[other] New rows
   }`,
+  column: 'Column { $number }',
   columns: 'Columns',
   spelling: 'Format',
   separator: `{ $name ->

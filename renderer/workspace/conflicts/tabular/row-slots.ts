@@ -76,18 +76,20 @@ export function rowsIn<R extends Row>({ base, rows }: Slot<R>): readonly R[] {
   return [base, ...rows].filter((row) => row !== undefined);
 }
 
-/** The row that supplies each changed cell; `undefined` unless the versions edited different cells of a single row. */
-export function cellSources<R extends Row>({ slots: [slot, other] }: Dispute<R>): ReadonlyMap<string, R> | undefined {
+/** The rows that change each cell; `undefined` unless the dispute is about a single row that every version keeps. */
+export function cellChanges<R extends Row>({
+  slots: [slot, other],
+}: Dispute<R>): ReadonlyMap<string, readonly [R, ...R[]]> | undefined {
   if (slot?.base === undefined || other !== undefined || slot.rows.includes(undefined)) return undefined;
-  const sources = new Map<string, R>();
+  const changes = new Map<string, readonly [R, ...R[]]>();
   for (const row of rowsIn(slot)) {
     for (const column of new Set([...slot.base.cells.keys(), ...row.cells.keys()])) {
       if (row.cells.get(column) === slot.base.cells.get(column)) continue;
-      if (sources.has(column)) return undefined;
-      sources.set(column, row);
+      const earlier = changes.get(column);
+      changes.set(column, earlier === undefined ? [row] : [...earlier, row]);
     }
   }
-  return new Set(sources.values()).size > 1 ? sources : undefined;
+  return changes;
 }
 
 /** Rows that one version inserts together. */

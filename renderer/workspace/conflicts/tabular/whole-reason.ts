@@ -1,8 +1,8 @@
 /** Explains why a CSV or JSON file is not merged. */
 import { languageOf } from '../../../../main/shared/content-type.ts';
+import { isCsv } from '../../../../main/shared/csv/separator.ts';
 import type { MergeInput } from '../../../../main/shared/merge/versions.ts';
 import type { Column } from '../model/siblings.ts';
-import { isCsv } from './csv-file.ts';
 
 /** Returns `undefined` for a file that is merged, and for other kinds of files. */
 export function wholeReasonOf({ kind, base, columns }: MergeInput<Column>): 'size' | 'encodings' | undefined {

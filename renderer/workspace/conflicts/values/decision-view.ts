@@ -63,5 +63,6 @@ function detailOf(value: Json, view: ValueView, { declared }: NamedDecision): st
 
 /** Whether two such values are compared word by word. */
 export function isWords(value: Json | undefined): boolean {
-  return typeof value === 'object' || fieldKindOfValue(value).name === 'text';
+  const kind = fieldKindOfValue(value);
+  return typeof value === 'object' || (kind.name === 'text' && kind.combination?.(value) === 'join');
 }

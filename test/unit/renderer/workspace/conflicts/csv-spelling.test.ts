@@ -115,7 +115,7 @@ for (const [before, after] of [
     const model = mergeModel(csv(rows(before!), rows(after!), rows('other')));
     assert.deepEqual(
       askedIn(model).map(({ decisions }) => decisions[0].label),
-      ['Row 2'],
+      ['a › v'],
     );
   });
 
@@ -134,10 +134,13 @@ test('a number that both change alike is still a question, however they spell it
   assert.ok(askedIn(model).some(({ decisions }) => decisions[0].label === 'Row 2'));
 });
 
-test('a typed row is saved in the chosen spelling', () => {
-  const model = mergeModel(csv('k,n a,1.50 b,2.50', 'k;n a;3,5 b;2,5', 'k;n a;4,5 b;2,5'));
-  const typed = { [askedIn(model)[0]!.id]: { take: 'edit', text: '"a,z",7.25' } } as const;
-  assert.equal(computeMergeOutcome(model, typed).preview, file('k;n a,z;7,25 b;2,5'));
+test('a typed row or cell is saved in the chosen spelling', () => {
+  const typed = (text: string, other: string): string => {
+    const model = mergeModel(csv('k,n a,1.50 b,2.50', 'k;n a;3,5 b;2,5', other));
+    return computeMergeOutcome(model, { [askedIn(model)[0]!.id]: { take: 'edit', text } }).preview;
+  };
+  assert.equal(typed('"a,z",7.25', 'k;n b;2,5'), file('k;n a,z;7,25 b;2,5'));
+  assert.equal(typed('7.25', 'k;n a;4,5 b;2,5'), file('k;n a;7,25 b;2,5'));
 });
 
 for (const [before, one, other] of [
@@ -149,7 +152,7 @@ for (const [before, one, other] of [
     const rows = (value: string) => `k,v,c a,${value},x b,2,y`;
     const model = mergeModel(csv(rows(before!), rows(one!), rows(other!)));
     const [question, ...others] = askedIn(model);
-    assert.deepEqual([question?.decisions[0].label, others], ['Row 2', []]);
+    assert.deepEqual([question?.decisions[0].label, others], ['a › v', []]);
     assert.deepEqual(
       optionsOf(model, question!).map(({ choices }) => computeMergeOutcome(model, choices).preview),
       [one!, other!, before!].map((value) => file(rows(value))),
@@ -184,17 +187,17 @@ test('one swap of day and month is an edit, and changes the meaning of no other 
   assert.equal(oneClickResult(model), file('k,d a,04/03/2026 b,03/05/2026 c,01/02/2026'));
 });
 
-for (const [name, edited, other] of [
+for (const [name, edited, other, label = 'Row 2'] of [
   ['removes its row', 'a,1.10 b,2.1 c,3.4 d,5', 'b,2.1 c,3.4 d,5'],
   ['moves its row', 'a,1.10 b,2.1 c,3.4 d,5', 'b,2.1 c,3.4 d,5 a,1.1'],
-  ['changes a cell of a respelled column', 'a,1.10 b,2.10 c,3.40 d,5', 'a,1.2 b,2.1 c,3.4 d,5'],
-  ['changes one of two such cells', 'a,1.10 b,2.10 c,3.4 d,5', 'a,1.2 b,2.1 c,3.4 d,5'],
+  ['changes a cell of a respelled column', 'a,1.10 b,2.10 c,3.40 d,5', 'a,1.2 b,2.1 c,3.4 d,5', 'a › v'],
+  ['changes one of two such cells', 'a,1.10 b,2.10 c,3.4 d,5', 'a,1.2 b,2.1 c,3.4 d,5', 'a › v'],
 ])
   test(`1.1 to 1.10 is an edit if another version ${name}`, () => {
     const model = mergeModel(csv('k,v a,1.1 b,2.1 c,3.4 d,5', `k,v ${edited}`, `k,v ${other}`));
     assert.deepEqual(
       askedIn(model).map(({ decisions }) => decisions[0].label),
-      ['Row 2'],
+      [label],
     );
   });
 

@@ -97,7 +97,7 @@ test('the headings may stand below a title and column groups', () => {
 });
 
 test('a typed row must close its quotes', () => {
-  const model = mergeModel(PRICES);
+  const model = mergeModel(csv(BASE, 'k,n a,7 c,3', 'k,n a,1 b,6 c,8'));
   const typed = (text: string) => computeMergeOutcome(model, answer(onlyQuestion(model), { take: 'edit', text }));
   assert.equal(typed('b,"9').ready, false);
   assert.equal(typed('b,"9"').preview, file('k,n a,7 b,"9" c,8'));
