@@ -58,6 +58,27 @@ test('equal prices, and takings after one stocktaking, are no conflict', TIMEOUT
   assert.deepEqual(await numbersAt(ada), [6]);
 });
 
+test('equal CSV files stay siblings only if they may be two takings', TIMEOUT, async (t) => {
+  const { team, ada, ben } = await shop(t);
+  const files = [
+    { key: 'taken.csv', row: 'drill;9;5 EUR', charset: 'utf8', siblings: 2 },
+    { key: 'excel.csv', row: 'drill;9;5 EUR', charset: 'latin1', siblings: 2 },
+    { key: 'repriced.csv', row: 'drill;10;6 EUR', charset: 'utf8', siblings: 1 },
+    { key: 'replaced.csv', row: 'drill;9;5 EUR\nsaw;1;7 EUR', charset: 'latin1', siblings: 1 },
+  ] as const;
+  for (const { key, row, charset } of files) {
+    const file = (rows: string) => {
+      const value = Buffer.from(`Gerät;n;price\n${rows}\n`, charset).toString('base64');
+      return { ...name, key, value, encoding: 'base64', contentType: 'text/csv' } as const;
+    };
+    const { context } = await ada.call('put', file('drill;10;5 EUR'));
+    for (const device of [ada, ben]) await device.call('put', { ...file(row), context });
+  }
+  await team.pass(30_000);
+  for (const { key, siblings } of files)
+    assert.equal((await ben.call('get', { ...name, key, r: 'all' })).siblings.length, siblings, key);
+});
+
 // @tier ci
 test('equal stocktakings stay siblings when one follows a move', TIMEOUT, async (t) => {
   const { team, ada, ben } = await shop(t);

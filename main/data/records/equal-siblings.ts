@@ -3,10 +3,13 @@ import { isUtf8 } from 'node:buffer';
 import { isInternalBucket, type ReadOutcome, type ReadSibling } from '../../../p2p/index.ts';
 import { isByMember } from '../../../p2p/write-id.ts';
 import { readText } from '../../base/formats/charset.ts';
+import { isCsv } from '../../shared/csv/separator.ts';
+import { areRivalStocktakings } from '../../shared/merge/stocktakings.ts';
+import type { Version } from '../../shared/merge/versions.ts';
 import { isJsonType } from '../../shared/type-essence.ts';
 import { fileFactsOf } from '../../base/formats/manifest.ts';
 import { hasFileExtension } from '../../base/formats/name-type.ts';
-import { hasSameValue } from '../../base/formats/values.ts';
+import { hasSameValue, mergeVersionOf } from '../../base/formats/values.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { hasAnyArrived, isCreation } from '../moves/index.ts';
 
@@ -33,11 +36,12 @@ function isOpaque({ value, contentType }: ReadSibling): boolean {
 }
 
 /**
- * The content that replaces equal siblings. Rows are excluded, because equal numbers may stand for two changes.
+ * The content that replaces equal siblings. Rows and stocktakings in a CSV file are excluded, because equal numbers may
+ * stand for two changes.
  * Large files need equal manifests: two uploads have separate parts, and those of either may be offline or lost.
  * @param read Its moves are settled, so marks show no second record.
  */
-export function joinEqual(name: KeyName, { siblings, base }: ReadOutcome): Joined | undefined {
+export function joinEqual(name: KeyName, { siblings, base, isBaseOld }: ReadOutcome): Joined | undefined {
   const continuesRecord = (one: ReadSibling): boolean =>
     (base?.value !== undefined || hasAnyArrived(one.past)) && (isByMember(one) || !isCreation(name, one));
   const [first] = siblings;
@@ -45,5 +49,13 @@ export function joinEqual(name: KeyName, { siblings, base }: ReadOutcome): Joine
   const { value, contentType } = first;
   const isEqual = (one: ReadSibling): boolean =>
     one.value !== undefined && one.contentType === contentType && Buffer.compare(one.value, value) === 0;
-  return siblings.every(isEqual) && siblings.every(continuesRecord) ? { value, contentType } : undefined;
+  if (!siblings.every(isEqual) || !siblings.every(continuesRecord)) return undefined;
+  const mayCount = isCsv(contentType) && base !== undefined && isBaseOld !== true;
+  return mayCount && areRivalStocktakings(siblings.map(asText), asText(base)) ? undefined : { value, contentType };
+}
+
+/** Spreadsheets often save CSV files in a code page. */
+function asText(sibling: ReadSibling): Version {
+  const text = sibling.value && readText(sibling.value, sibling.contentType);
+  return { ...mergeVersionOf(sibling), ...(text && { value: text.value, encoding: 'utf8' }) };
 }
