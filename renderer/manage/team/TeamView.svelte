@@ -214,12 +214,11 @@
   }
   @media (max-width: 30rem) {
     .button-row {
-      display: grid;
       order: 1;
       flex: 1 1 100%;
-      grid-template-columns: repeat(auto-fit, minmax(10rem, 1fr));
     }
     .button-row :global(.button) {
+      flex: 1 1 10rem;
       padding-inline: var(--space-1);
       border-color: var(--line);
       font-size: var(--size-s);

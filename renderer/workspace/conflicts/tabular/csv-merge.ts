@@ -21,6 +21,7 @@ import {
   textOf,
   versionRows,
   versionWithAll,
+  type EditedRow,
   type Run,
   type RunFormat,
 } from './csv-runs.ts';
@@ -185,11 +186,7 @@ function passagesOf(
       input.columns.map((_, version) => textOf(run, versionRows(run, version), format)),
     );
     if (compared === undefined) return { is: 'settled', text };
-    const { at } = slots[0];
-    // Counting only the passages at this position keeps the id when a late version changes other rows.
-    let rank = 0;
-    while (runs[index - rank - 1]?.slots[0].at === at) rank += 1;
-    const id = `rows[${at},${rank}]`;
+    const id = idOf(runs, index);
     if (dispute !== undefined && dispute.slots.length > slots.length && !causes.has(dispute))
       causes.set(dispute, { id, kind: 'line', line: rowsIn(slots[0])[0]?.values.find(Boolean) ?? '' });
     const cause = dispute && causes.get(dispute);
@@ -199,19 +196,15 @@ function passagesOf(
         ? new DisputedRow(run, edited, { id, versions: input.columns, headings, shown: format })
         : undefined;
     if (byCell !== undefined) disputedRows.set(run, byCell);
-    const take = edited && compared.cells[versionWithAll(run, edited)];
-    const agreed: Verdict | undefined = take && {
-      state: 'auto',
-      rule: 'changed-alike',
-      by: changersOf(slots[0]),
-      take,
-    };
     const decision: RowDecision = {
       ...compared,
       id,
       label: labelOf(run),
       tabular: hasHeader(run) ? 'header' : 'rows',
-      ...(dispute && input.base && { verdict: agreed ?? verdictOf(run, dispute, format, isJoinable(run)) }),
+      ...(dispute &&
+        input.base && {
+          verdict: agreedVerdict(run, edited, compared.cells) ?? verdictOf(run, dispute, format, isJoinable(run)),
+        }),
       ...(cause && { cause }),
       ...(byCell && { byCell }),
     };
@@ -232,11 +225,25 @@ function compare(
   return verdict === 'same' ? undefined : { kind: 'text', cells, verdict, ...(base && { base }) };
 }
 
+/** Counting only the passages at one position keeps the id when a late version changes other rows. */
+function idOf(runs: readonly Run[], index: number): string {
+  const at = runs[index]?.slots[0].at ?? 0;
+  let rank = 0;
+  while (runs[index - rank - 1]?.slots[0].at === at) rank += 1;
+  return `rows[${at},${rank}]`;
+}
+
 function labelOf({ slots }: Run): string {
   const [first, ...others] = slots.flatMap(({ at, base }) => (base === undefined ? [] : String(at + 1)));
   if (first === undefined) return t('newRows', { count: slots.length });
   const last = others.at(-1);
   return last === undefined ? t('row', { number: first }) : t('rows', { first, last });
+}
+
+/** A row needs no question if one version has everybody's changes. */
+function agreedVerdict(run: Run, edited: EditedRow | undefined, cells: readonly Cell[]): Verdict | undefined {
+  const take = edited && cells[versionWithAll(run, edited)];
+  return take && { state: 'auto', rule: 'changed-alike', by: changersOf(run.slots[0]), take };
 }
 
 function verdictOf(run: Run, { why }: Dispute<MeantRow>, format: RunFormat, isJoinable: boolean): Verdict {
