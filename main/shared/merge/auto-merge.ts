@@ -36,6 +36,9 @@ export function autoMerge(
 ): Merged | undefined {
   if (versions.length < 2 || base === undefined || [base, ...versions].some(({ deleted }) => deleted)) return undefined;
   const model = automaticModelOf(versions, base, specs, periods, key);
+  // Equal texts are separate columns only if they are stocktakings, which the merge law would count as one version.
+  if (model.kind === 'text' && new Set(model.columns.map(({ value }) => value)).size < model.columns.length)
+    return undefined;
   const contentType = typeIn(model);
   const isNote = model.kind === 'text' && [base, ...versions].every((version) => isProse(version.contentType));
   const text = textIn(model, isNote);
