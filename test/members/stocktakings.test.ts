@@ -65,13 +65,16 @@ test('equal CSV files stay siblings only if they may be two takings', TIMEOUT, a
     { key: 'excel.csv', row: 'drill;9;5 EUR', charset: 'latin1', siblings: 2 },
     { key: 'repriced.csv', row: 'drill;10;6 EUR', charset: 'utf8', siblings: 1 },
     { key: 'replaced.csv', row: 'drill;9;5 EUR\nsaw;1;7 EUR', charset: 'latin1', siblings: 1 },
+    { key: 'respelled.csv', row: 'drill;10,0;5 EUR', charset: 'utf8', siblings: 1 },
+    { key: 'blank.csv', row: 'drill;9;5 EUR\n;;', charset: 'utf8', siblings: 2 },
+    { key: 'parts.csv', old: '10;drill;5 EUR', row: '9;drill;5 EUR', charset: 'utf8', siblings: 2 },
   ] as const;
-  for (const { key, row, charset } of files) {
+  for (const { key, row, charset, ...rest } of files) {
     const file = (rows: string) => {
       const value = Buffer.from(`Gerät;n;price\n${rows}\n`, charset).toString('base64');
       return { ...name, key, value, encoding: 'base64', contentType: 'text/csv' } as const;
     };
-    const { context } = await ada.call('put', file('drill;10;5 EUR'));
+    const { context } = await ada.call('put', file('old' in rest ? rest.old : 'drill;10;5 EUR'));
     for (const device of [ada, ben]) await device.call('put', { ...file(row), context });
   }
   await team.pass(30_000);
@@ -90,6 +93,23 @@ test('equal stocktakings stay siblings when one follows a move', TIMEOUT, async 
   await team.heal();
   await team.pass(60_000);
   assert.deepEqual(await numbersAt(ada, to), [9, 9]);
+});
+
+// @tier ci
+test('equal CSV files in a code page stay siblings when one follows a move', TIMEOUT, async (t) => {
+  const { team, ada, ben } = await shop(t);
+  const from = { ...name, key: 'stock.csv' };
+  const to = { ...name, key: 'tools.csv' };
+  const file = (n: number) =>
+    ({ ...from, value: btoa(`Gerät;n\ndrill;${n}\n`), encoding: 'base64', contentType: 'text/csv' }) as const;
+  const { context } = await ada.call('put', file(10));
+  await team.pass(5_000);
+  await team.separate([ada]);
+  for (const device of [ada, ben]) await device.call('put', { ...file(9), context, fallback: true });
+  await ada.call('move', { from, to });
+  await team.heal();
+  await team.pass(60_000);
+  assert.equal((await ada.call('get', { ...to, r: 'all' })).siblings.length, 2);
 });
 
 for (const hasMovements of [false, true])

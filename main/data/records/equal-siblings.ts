@@ -3,13 +3,11 @@ import { isUtf8 } from 'node:buffer';
 import { isInternalBucket, type ReadOutcome, type ReadSibling } from '../../../p2p/index.ts';
 import { isByMember } from '../../../p2p/write-id.ts';
 import { readText } from '../../base/formats/charset.ts';
-import { isCsv } from '../../shared/csv/separator.ts';
-import { areRivalStocktakings } from '../../shared/merge/stocktakings.ts';
-import type { Version } from '../../shared/merge/versions.ts';
+import { areRivalCsvFiles } from '../../base/formats/csv-stocktakings.ts';
 import { isJsonType } from '../../shared/type-essence.ts';
 import { fileFactsOf } from '../../base/formats/manifest.ts';
 import { hasFileExtension } from '../../base/formats/name-type.ts';
-import { hasSameValue, mergeVersionOf } from '../../base/formats/values.ts';
+import { hasSameValue } from '../../base/formats/values.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { hasAnyArrived, isCreation } from '../moves/index.ts';
 
@@ -41,7 +39,8 @@ function isOpaque({ value, contentType }: ReadSibling): boolean {
  * Large files need equal manifests: two uploads have separate parts, and those of either may be offline or lost.
  * @param read Its moves are settled, so marks show no second record.
  */
-export function joinEqual(name: KeyName, { siblings, base, isBaseOld }: ReadOutcome): Joined | undefined {
+export function joinEqual(name: KeyName, read: ReadOutcome): Joined | undefined {
+  const { siblings, base } = read;
   const continuesRecord = (one: ReadSibling): boolean =>
     (base?.value !== undefined || hasAnyArrived(one.past)) && (isByMember(one) || !isCreation(name, one));
   const [first] = siblings;
@@ -49,13 +48,6 @@ export function joinEqual(name: KeyName, { siblings, base, isBaseOld }: ReadOutc
   const { value, contentType } = first;
   const isEqual = (one: ReadSibling): boolean =>
     one.value !== undefined && one.contentType === contentType && Buffer.compare(one.value, value) === 0;
-  if (!siblings.every(isEqual) || !siblings.every(continuesRecord)) return undefined;
-  const mayCount = isCsv(contentType) && base !== undefined && isBaseOld !== true;
-  return mayCount && areRivalStocktakings(siblings.map(asText), asText(base)) ? undefined : { value, contentType };
-}
-
-/** Spreadsheets often save CSV files in a code page. */
-function asText(sibling: ReadSibling): Version {
-  const text = sibling.value && readText(sibling.value, sibling.contentType);
-  return { ...mergeVersionOf(sibling), ...(text && { value: text.value, encoding: 'utf8' }) };
+  const areOne = siblings.every(isEqual) && siblings.every(continuesRecord) && !areRivalCsvFiles(siblings, read);
+  return areOne ? { value, contentType } : undefined;
 }

@@ -1,7 +1,7 @@
 /** Two people who each set a stock from 10 to 9 write equal versions, but may have taken two. A user has to decide. */
 import type { ColumnSpec } from '../../contract/data/tables.ts';
 import { csvRows } from '../csv/csv-rows.ts';
-import { fileSeparator, isCsv } from '../csv/separator.ts';
+import { fileSeparator, isCsv, SEPARATOR_LINE } from '../csv/separator.ts';
 import { isPlainNumber } from '../fields/column-types.ts';
 import { readingsOf } from './amounts.ts';
 import { isObject, member } from './json-value.ts';
@@ -20,23 +20,40 @@ export function isStocktaking(version: Version, base: Version, specs: readonly C
   });
 }
 
-/** Equal files with other rows than their base are copies of one file, and not the work of two people. */
+/** Equal files with more or fewer rows than their base are copies of one file, and not the work of two people. */
 function changesCount(version: Version, base: Version): boolean {
-  const [before = [], after = []] = [base, version].map(({ value, contentType }) =>
-    Array.from(csvRows(value ?? '', fileSeparator(value ?? '', contentType)), ({ cells }) => cells),
-  );
-  const isCounted = (cells: readonly string[], old: readonly string[] = []): boolean =>
-    cells[0] === old[0] && cells.some((text, at) => text !== old[at] && isBareNumber(text) && isBareNumber(old[at]));
-  return before.length === after.length && after.some((cells, at) => isCounted(cells, before[at]));
+  const [before = [], after = []] = [base, version].map(filledRowsOf);
+  return before.length === after.length && after.some((cells, at) => isRecounted(cells, before[at]));
 }
 
-function isBareNumber(text = ''): boolean {
-  return /^[-\d.,'’\s]+$/.test(text) && readingsOf(text, undefined).length > 0;
+/** A spreadsheet may add or drop empty rows and the separator line when it saves. */
+function filledRowsOf({ value, contentType }: Version): readonly (readonly string[])[] {
+  const text = value ?? '';
+  const rows = csvRows(text.replace(SEPARATOR_LINE, ''), fileSeparator(text, contentType));
+  return Array.from(rows, ({ cells }) => cells).filter((cells) => cells.some(Boolean));
+}
+
+/** A row whose first cell changes along with another is a different item. */
+function isRecounted(cells: readonly string[], old: readonly string[] = []): boolean {
+  const changed = [...cells.keys()].filter((at) => cells[at] !== old[at]);
+  return (changed[0] !== 0 || changed.length === 1) && changed.some((at) => areOtherNumbers(cells[at], old[at]));
+}
+
+/** A respelling, such as `12.50` to `12.5`, is the same number. */
+function areOtherNumbers(text = '', old = ''): boolean {
+  const [after, before] = [bareValuesOf(text), bareValuesOf(old)];
+  return after.length > 0 && before.length > 0 && !after.some((value) => before.includes(value));
+}
+
+/** The possible values of a number without a unit. */
+function bareValuesOf(text: string): readonly number[] {
+  return /^[-\d.,'’\s]+$/.test(text) ? readingsOf(text.trim(), undefined).map(({ value }) => value) : [];
 }
 
 /** Whether several of these equal versions are stocktakings. */
 export function areRivalStocktakings(equal: readonly Version[], base: Version, specs?: readonly ColumnSpec[]): boolean {
-  return equal.length > 1 && equal.filter((one) => isStocktaking(one, base, specs)).length > 1;
+  const [, second] = equal.filter(({ isImported }) => isImported !== true);
+  return second !== undefined && isStocktaking(second, base, specs);
 }
 
 /** Like `groupEqual`, but each stocktaking forms its own group. */

@@ -16,7 +16,12 @@ import {
   type MergeModel,
 } from '../../../../../renderer/workspace/conflicts/model/merge-model.ts';
 import { computeMergeOutcome } from '../../../../../renderer/workspace/conflicts/model/outcome.ts';
-import { optionsOf, questionsOf, wholeVersion } from '../../../../../renderer/workspace/conflicts/model/questions.ts';
+import {
+  answersFrom,
+  optionsOf,
+  questionsOf,
+  wholeVersion,
+} from '../../../../../renderer/workspace/conflicts/model/questions.ts';
 import { UNTOUCHED, type Choice, type Choices } from '../../../../../renderer/workspace/conflicts/model/resolution.ts';
 import { reading, sibling, textReading } from './support.ts';
 
@@ -79,6 +84,14 @@ test('two equal files ask whether both took one', () => {
   const model = modelOf('Tube;6,50;10;A', 'Tube;6,50;9;A', 'Tube;6,50;9;A');
   assert.equal(saved(model, SUM), file('Tube;6,50;8;A'));
   assert.equal(saved(model, from(model, 0)), file('Tube;6,50;9;A'));
+});
+
+test('one version answers a hundred equal corrections at once', () => {
+  const rows = (stock: number) => Array.from({ length: 100 }, (_, at) => `Tube ${at};6,50;${stock};A`).join('\r\n');
+  const model = modelOf(rows(10), rows(9), rows(9));
+  assert.equal(askedIn(model).length, 100);
+  const outcome = computeMergeOutcome(model, answersFrom(model, {}, 0));
+  assert.deepEqual([outcome.ready, outcome.preview], [true, file(rows(9))]);
 });
 
 test('a sum is saved in the chosen format', () => {
