@@ -1,9 +1,9 @@
 /** Brings the team's changes to the disk. It runs only for keys whose files have no unstored change. */
-import { asLastChanged, covers, type IndexEntry, type ReadOutcome } from '../../../p2p/index.ts';
+import { asLastChanged, type IndexEntry, type ReadOutcome } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { pathOfKey } from '../../base/disk/paths.ts';
 import { hashOfBytes } from '../../base/formats/content-hash.ts';
-import { dotOf } from '../../base/formats/versions.ts';
+import { areRivalCsvFiles } from '../../base/formats/csv-stocktakings.ts';
 import { stillArriving, hasDeparted, findMoveSource } from '../../data/moves/index.ts';
 import { t } from '../../shared/messages/mirror.ts';
 import { planSideFile } from './databases/delivery.ts';
@@ -15,8 +15,8 @@ import { copyPathOf, type Names } from './names.ts';
 import { isElsewhere, movedEntry, locateEntryRecord, stayingEntry } from './records.ts';
 import { shownOfRemoved, withShown } from './replaced-texts.ts';
 import { perform, stageMirrorFile } from './swaps.ts';
-import { contentSizeAndType, isBehind, isVersion, mirrorFileOriginOf, contextReplacedBySave } from './versions.ts';
-import { withAllAdditions, type Version } from './versions.ts';
+import { contentSizeAndType, isBehind, isVersion, mirrorFileOriginOf } from './versions.ts';
+import { hasShown, withAllAdditions, type Version } from './versions.ts';
 import type { Plan, Staged, Workspace } from './workspace.ts';
 
 export interface Pulling {
@@ -133,7 +133,7 @@ async function planFiles(
   for (const [at, { base, first, versions }] of mainFirst(space, shown).entries()) {
     const role = at === 0 ? 'main' : 'copy';
     const old = at === 0 ? main : entries.find((entry) => entry.role === role && entry.base === base);
-    const origin = { ...mirrorFileOriginOf(read, versions), listed };
+    const origin = { ...mirrorFileOriginOf(read, continuedBy(space, old, versions, read)), listed };
     mainPath ??= claim(space, names(), key, contentSizeAndType(first).contentType);
     if (mainPath === undefined) return plan;
     if (old !== undefined) unused.delete(old);
@@ -156,13 +156,19 @@ async function planFiles(
   /** The main file keeps its version, or else shows the newest one that no copy shows. */
   function mainFirst({ bucket }: Workspace, all: readonly Shown[]): readonly Shown[] {
     if (all.length === 1) return all;
-    const seen = main && contextReplacedBySave(bucket, main);
     const rank = ({ base, versions }: Shown): number => {
-      if (base === main?.base || (seen && versions.some(({ dot }) => covers(seen, dotOf(dot))))) return 0;
+      if (base === main?.base || (main && versions.some((one) => hasShown(bucket, main, one)))) return 0;
       return entries.some((entry) => entry.base === base) ? 2 : 1;
     };
     return all.toSorted((a, b) => rank(a) - rank(b));
   }
+}
+
+/** The equal siblings that a save of their file replaces. Of equal takings it replaces one, so that the others still count. */
+function continuedBy({ bucket }: Workspace, old: Entry | undefined, equal: Version[], read: ReadOutcome): Version[] {
+  if (!areRivalCsvFiles(equal, read)) return equal;
+  const shown = equal.filter((one) => old !== undefined && hasShown(bucket, old, one));
+  return shown.length > 0 ? shown : equal.slice(0, 1);
 }
 
 /**

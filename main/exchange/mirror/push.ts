@@ -16,13 +16,16 @@ import { createWriteId } from '../../../p2p/write-id.ts';
 import { checkFileSize, type EncodedManifest } from '../../data/files/uploads.ts';
 import { fileDateOf } from '../../base/disk/dates.ts';
 import { exactStat } from '../../base/disk/spelling.ts';
+import { areRivalCsvFiles } from '../../base/formats/csv-stocktakings.ts';
 import { typeOfName } from '../../base/formats/name-type.ts';
 import { toKey } from '../../base/formats/names.ts';
 import { covering, dotOf, hashOfParts, isLive } from '../../base/formats/versions.ts';
 import { hasDeparted, stillArriving, marksWithoutBase } from '../../data/moves/index.ts';
+import { isCsv } from '../../shared/csv/separator.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
 import { HISTORY_KEYS } from '../../base/engine/groups.ts';
 import { hashed, hashOfBytes, hashOfChunks } from '../../base/formats/content-hash.ts';
+import { mergesAutomatically } from '../../base/engine/keys.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { isPairedType, typeOfSideFile } from './databases/side-files.ts';
 import type { Change, Entry } from './ledger.ts';
@@ -31,7 +34,7 @@ import type { Stat } from './ports.ts';
 import { departedError } from './problems.ts';
 import { hasFileAtSource, marksOfReturn, locateEntryRecord, movedEntry, stayingEntry, unlinked } from './records.ts';
 import { isStaleSave } from './stale-saves.ts';
-import { encodePast, contentSizeAndType, fileMatchesVersion, isBehind, isVersion } from './versions.ts';
+import { encodePast, contentSizeAndType, fileMatchesVersion, hasShown, isBehind, isVersion } from './versions.ts';
 import { hasUnseenAddition, mirrorFileOriginOf, pastOf, contextReplacedBySave, type Version } from './versions.ts';
 import type { Workspace } from './workspace.ts';
 
@@ -191,7 +194,7 @@ async function prepare(space: Workspace, given: Entry, stat: Stat): Promise<Writ
   if (followed !== undefined) return { set: [followed] };
   // As a new file, the save becomes a sibling. An empty hash means that the user has resolved a conflict.
   if (entry.hasReusedPath && entry.hash !== '') return prepare(space, { ...newEntry(path, key), contentType }, stat);
-  const same = await siblingsHeldBy(space, file, read);
+  const same = (await siblingsHeldBy(space, file, read)).filter((one) => !isConcurrentCsv(space, entry, one));
   await requireJoinable(space, entry, same);
   if (hasUnknownBase(entry, hash, bytes, same)) return prepareSibling(space, entry, stat);
   const dropped = droppedBy(bucket, entry, same, read);
@@ -219,7 +222,8 @@ async function prepare(space: Workspace, given: Entry, stat: Stat): Promise<Writ
 
 function planWrite(space: Workspace, entry: Entry, save: ReadSave): Write {
   const { file, stat, stored, read, same, marks } = save;
-  const replaced = alsoReplaced(entry, read);
+  const repeating = alsoReplaced(entry, read);
+  const replaced = covering(read !== undefined && areRivalCsvFiles(repeating, read) ? [] : repeating);
   // An unchanged file that joins its deleted key again must not pass for a retry of its first write.
   const origin = entry.base === '' && replaced.upper.size > 0 ? { ...entry, past: encodePast(replaced) } : entry;
   const writeId = writeIdOf(space, origin, stat.stamp, stored.value);
@@ -308,6 +312,17 @@ async function siblingsHeldBy({ bucket, disk }: Workspace, file: Entry, read?: R
 }
 
 /**
+ * Whether the version is a teammate's CSV file that was saved concurrently with this file. Equal bytes may then be two
+ * takings from a stock, so the save is written, and the members decide whether to join it.
+ */
+function isConcurrentCsv({ bucket, team, ledger }: Workspace, entry: Entry, version: Version): boolean {
+  const isEdit = entry.base !== '' && entry.hash !== '';
+  if (!isEdit || !isCsv(version.contentType) || !mergesAutomatically(team.moves, bucket)) return false;
+  const isOwn = asLastChanged(version).writtenBy === team.moves.self;
+  return !isOwn && ![entry, ...ledger.of(entry.key)].some((one) => hasShown(bucket, one, version));
+}
+
+/**
  * A new file must not join a record that another file still continues, because that file's save would replace its text.
  * @throws ApiError until the other file has followed the record's move.
  */
@@ -354,7 +369,7 @@ async function prepareDeletion(space: Workspace, entry: Entry): Promise<Write | 
   }
   if (read !== undefined && !read.siblings.some(isLive) && !isBehind(space.bucket, entry, read))
     return unlinked(space, entry);
-  const past = union(pastOf(entry), alsoReplaced(entry, read));
+  const past = union(pastOf(entry), covering(alsoReplaced(entry, read)));
   // A file that has followed a move has the move's mark, so its deletion would also end a moved version that it lacks.
   const seen = union(contextReplacedBySave(space.bucket, entry), past);
   if (read?.siblings.some((one) => isLive(one) && one.origin === 'moved' && !covers(seen, dotOf(one.dot))))
@@ -364,10 +379,10 @@ async function prepareDeletion(space: Workspace, entry: Entry): Promise<Write | 
 }
 
 /** A new file replaces the deletions of its key. Another one replaces the siblings that repeat the value it continues. */
-function alsoReplaced({ base }: Entry, read: ReadOutcome | undefined): CausalContext {
+function alsoReplaced({ base }: Entry, read: ReadOutcome | undefined): readonly ReadSibling[] {
   const siblings = read?.siblings ?? [];
-  if (base === '') return covering(siblings.some(isLive) ? [] : siblings);
-  return covering(siblings.filter(({ value }) => value !== undefined && hashOfBytes(value) === base));
+  if (base === '') return siblings.some(isLive) ? [] : siblings;
+  return siblings.filter(({ value }) => value !== undefined && hashOfBytes(value) === base);
 }
 
 /** A retry has the same id, also after a crash. */

@@ -1,6 +1,6 @@
 /** Compares files with the versions of a key. */
 import * as v from 'valibot';
-import { contextOfToken, difference, EMPTY_CONTEXT, union, withoutMarks } from '../../../p2p/index.ts';
+import { contextOfToken, covers, difference, EMPTY_CONTEXT, union, withoutMarks } from '../../../p2p/index.ts';
 import type { CausalContext, ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
 import { type Keys, mergesAutomatically } from '../../base/engine/keys.ts';
 import { alignedRead, needsAligning } from '../../base/formats/aligning.ts';
@@ -12,6 +12,7 @@ import {
   contextJsonReplacer,
   contextOf,
   covering,
+  dotOf,
   isDeparture,
   isLive,
   storedContext,
@@ -48,6 +49,11 @@ export function isBehind(bucket: string, entry: Entry, read: ReadOutcome): boole
 /** Whether the version includes an addition to a count that the file has not shown. */
 export function hasUnseenAddition(bucket: string, entry: Entry, { past }: Version): boolean {
   return entry.base !== '' && hasMovements(difference(past, contextReplacedBySave(bucket, entry)));
+}
+
+/** Whether a save of the file replaces the version. */
+export function hasShown(bucket: string, entry: Entry, { dot }: ReadSibling): boolean {
+  return covers(contextReplacedBySave(bucket, entry), dotOf(dot));
 }
 
 /** Applies all additions to each sibling and marks them in its past, so that any sibling can resolve the conflict. */

@@ -4,6 +4,7 @@ import { test } from 'node:test';
 import { prepareAddition } from '../../../../../main/data/counts/add.ts';
 import { isCopyName } from '../../../../../main/exchange/mirror/names.ts';
 import { BUCKET } from '../../../../sim/moves/team.ts';
+import { lockOf } from './memory-disk.ts';
 import { Mirrored } from './mirrored.ts';
 
 const NAME = { bucket: BUCKET, key: 'r.json' };
@@ -47,4 +48,45 @@ test('each file of a conflict shows all additions, so deleting one loses none', 
   disk.remove(copy);
   await mirrored.run(12_000);
   assert.deepEqual(await mirrored.keys(), { [NAME.key]: [record('edited', 9)] });
+});
+
+const SHEET = 'stock.csv';
+const sheet = (cell: number | string): string => `item,n\ndrill,${cell}\n`;
+
+/** Ada has the file open while Ben saves it, and then saves the same bytes. */
+async function withEqualSaves(text: string): Promise<Mirrored> {
+  const mirrored = await Mirrored.start();
+  for (const path of [SHEET, lockOf(SHEET)]) mirrored.disk.write(path, sheet(10));
+  await mirrored.run();
+  await mirrored.benWrites(SHEET, text, 'text/csv; charset=utf-8');
+  await mirrored.run();
+  mirrored.disk.replace(SHEET, text);
+  await mirrored.run();
+  mirrored.disk.remove(lockOf(SHEET));
+  await mirrored.run(12_000);
+  return mirrored;
+}
+
+test('equal takings from a CSV file stay in conflict, also after a further save', async () => {
+  const mirrored = await withEqualSaves(sheet(9));
+  assert.deepEqual(await mirrored.keys(), { [SHEET]: [sheet(9), sheet(9)] });
+  assert.deepEqual(mirrored.disk.texts, { [SHEET]: sheet(9) });
+  mirrored.disk.replace(SHEET, sheet(8));
+  await mirrored.run(12_000);
+  assert.deepEqual(await mirrored.keys(), { [SHEET]: [sheet(8), sheet(9)] });
+  mirrored.disk.replace(SHEET, sheet(9));
+  await mirrored.run(12_000);
+  assert.deepEqual(await mirrored.keys(), { [SHEET]: [sheet(9)] }, 'the content of a conflict copy chooses that copy');
+});
+
+test('deleting the file of equal takings deletes both', async () => {
+  const mirrored = await withEqualSaves(sheet(9));
+  mirrored.disk.remove(SHEET);
+  await mirrored.run(70_000);
+  assert.deepEqual(await mirrored.keys(), {});
+});
+
+test('equal saves of a CSV file that change no number are one', async () => {
+  const mirrored = await withEqualSaves(sheet('none'));
+  assert.deepEqual(await mirrored.keys(), { [SHEET]: [sheet('none')] });
 });
