@@ -169,9 +169,9 @@ export default {
     owners: '{ $first }, dann { $others }',
     nobody: 'keine Mitglieder',
     allAvailable: `{ $copies ->
-      [one] Jedes Element liegt auf einem Gerät, das online ist.
-      [2] Jedes Element liegt auf 2 Geräten, und beide sind online.
-     *[other] Jedes Element liegt auf { $copies } Geräten, und alle sind online.
+      [one] Jede Partition liegt auf einem Gerät, das online ist.
+      [2] Jede Partition liegt auf 2 Geräten, und beide sind online.
+     *[other] Jede Partition liegt auf { $copies } Geräten, und alle sind online.
     }`,
     available: `{ $count ->
       [0] keine verfügbare Kopie

@@ -164,9 +164,9 @@ export const t = translator('diagnostics', {
   owners: '{ $first }, then { $others }',
   nobody: 'no members',
   allAvailable: `{ $copies ->
-    [one] Each item is stored on one device, which is online.
-    [2] Each item is stored on 2 devices, and both are online.
-   *[other] Each item is stored on { $copies } devices, and all are online.
+    [one] Each partition is stored on one device, which is online.
+    [2] Each partition is stored on 2 devices, and both are online.
+   *[other] Each partition is stored on { $copies } devices, and all are online.
   }`,
   available: `{ $count ->
     [0] no copies available

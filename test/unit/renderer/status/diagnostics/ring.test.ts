@@ -107,7 +107,7 @@ test('a join shows its count, and why the count does not rise', () => {
 test('coverage says how many partitions lack how many copies', () => {
   const words = (here: string): string =>
     coverageText(coverageOf(groupPartitionsByOwners(OWNERS, (id) => here.includes(id))));
-  assert.equal(words('abc'), 'Each item is stored on 2 devices, and both are online.');
+  assert.equal(words('abc'), 'Each partition is stored on 2 devices, and both are online.');
   assert.equal(words('ab'), 'Of 4 partitions, 2 have 1 of 2 copies available.');
   assert.equal(words('c'), 'Of 4 partitions, 2 have no copies available, 2 have 1 of 2 copies available.');
   assert.equal(words('z'), 'All 4 partitions have no copies available.');
