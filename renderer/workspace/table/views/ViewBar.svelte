@@ -29,6 +29,8 @@
   const app = getApp();
 
   let tabs = $state<HTMLElement>();
+  /** A table that is loaded in part has not counted all its notes and files. */
+  const mayHaveFiles = $derived(table.others > 0 || table.isTruncated || table.partial.length > 0);
 
   /** Runs a command whose button disappears, and keeps the focus in the bar. */
   function settle(command: () => unknown): void {
@@ -118,7 +120,7 @@
   <div class="options">
     {#if views.layout !== 'table'}<FilterButton {table} />{/if}
     <ViewOptions {table} {views} />
-    {#if table.others > 0}<ViewSwitch {folder} />{/if}
+    {#if mayHaveFiles}<ViewSwitch {folder} />{/if}
   </div>
 </div>
 {#if table.columnFilters.size > 0}
