@@ -3,7 +3,7 @@
  * further requests. A record that changes remotely is fetched again and keeps its position.
  */
 import { untrack } from 'svelte';
-import type { ApiEvent, ColourRule, RecordPage, SchemaChange } from '../../../main/contract/index.ts';
+import type { ApiEvent, ChangeEvent, ColourRule, RecordPage, SchemaChange } from '../../../main/contract/index.ts';
 import { hasTrait } from '../../../main/shared/fields/column-types.ts';
 import { filterFor, passes, type ColumnFilter } from '../../../main/shared/table/column-filter.ts';
 import { clampWidth, fittingWidth, type Column } from './columns.ts';
@@ -122,8 +122,8 @@ export class RecordTable {
   #reading: Promise<void> | undefined;
   #changesTimer: ReturnType<typeof setTimeout> | undefined;
   readonly #changed = new Set<string>();
-  /** The changed keys whose latest event is a write. */
-  readonly #written = new Set<string>();
+  /** The latest event of each key that is yet to be recounted. */
+  readonly #events = new Map<string, ChangeEvent['type']>();
   /** Unsaved edits by key and column. They are applied on top of every row that is fetched. */
   readonly #unsaved = new Map<string, Map<string, UnsavedCell>>();
   /** The unsaved fields of open pages, by key. `#unsaved` takes precedence. */
@@ -555,11 +555,7 @@ export class RecordTable {
     if (event.type === 'members' && this.partial.length > 0) void this.#reloadMissing();
     if (!isChange(event) || event.bucket !== this.bucket) return;
     this.#scheduleRefresh(event.key);
-    if (event.type === 'put') this.#written.add(event.key);
-    else this.#written.delete(event.key);
-    const { others, files } = this.#unlisted;
-    if (event.type === 'delete' && files.includes(event.key))
-      this.#unlisted = { others: others - 1, files: files.filter((key) => key !== event.key) };
+    this.#events.set(event.key, event.type);
   }
 
   #scheduleRefresh(key: string): void {
@@ -573,18 +569,30 @@ export class RecordTable {
     await this.#reading;
     const keys = [...this.#changed];
     this.#changed.clear();
+    const events = new Map(this.#events);
+    this.#events.clear();
     await this.refresh(keys);
-    if (!this.#isClosed) this.#addUnlisted(keys.filter((key) => !this.#changed.has(key) && this.#written.delete(key)));
+    if (!this.#isClosed && !this.isTruncated) await this.#recount(events);
   }
 
-  /** Counts the new notes and files among the keys, which have just been written and fetched. */
-  #addUnlisted(written: readonly string[]): void {
+  /** Updates the notes and files among these keys, whose rows have just been fetched. */
+  async #recount(events: ReadonlyMap<string, ChangeEvent['type']>): Promise<void> {
+    const rowKeys = new Set([...this.rows.map(({ key }) => key), ...[...this.#renames].flat()]);
+    const found: string[] = [];
+    for (const [key, type] of events) {
+      if (type === 'delete' || rowKeys.has(key)) continue;
+      // A conflict or its resolution may have created or deleted the key.
+      if (type === 'put' || (await this.#isListed(key))) found.push(key);
+    }
     const { others, files } = this.#unlisted;
-    const added = new Set(written);
-    for (const key of [...files, ...[...this.#renames].flat()]) added.delete(key);
-    for (const { key } of this.rows) added.delete(key);
-    if (added.size > 0 && !this.isTruncated)
-      this.#unlisted = { others: others + added.size, files: [...files, ...added] };
+    const kept = files.filter((key) => !events.has(key));
+    if (found.length > 0 || kept.length < files.length)
+      this.#unlisted = { others: others - files.length + kept.length + found.length, files: [...kept, ...found] };
+  }
+
+  async #isListed(key: string): Promise<boolean> {
+    const { rows, files = [] } = await this.#ports.client.rows({ bucket: this.bucket, prefix: key, limit: 1 });
+    return (files[0] ?? rows[0]?.key) === key;
   }
 }
 

@@ -260,3 +260,25 @@ test('a late answer does not bring back a record that a later one has removed', 
   await first;
   assert.deepEqual(table.rows, []);
 });
+
+test('a table counts the notes that conflicts create and that resolutions delete', async () => {
+  const notes = new Set<string>();
+  const ports = tablePorts(({ only, prefix = '' }) => {
+    const files = only === undefined ? [...notes].filter((key) => key.startsWith(prefix)) : [];
+    return Promise.resolve({ rows: [], others: files.length, files });
+  });
+  const table = new RecordTable(ports, 'b');
+  await soon(async () => assert.equal(table.loading, false));
+  for (const [key, exists, ...types] of [
+    ['a.md', true, 'conflict'],
+    ['b.md', true, 'put', 'conflict', 'resolved'],
+    ['a.md', false, 'resolved'],
+    ['b.md', false, 'delete'],
+  ] as const) {
+    if (exists) notes.add(key);
+    else notes.delete(key);
+    for (const type of types) ports.emit({ type, bucket: 'b', key, context: 'x' });
+    await soon(async () => assert.equal(table.others, notes.size));
+  }
+  table.close();
+});
