@@ -8,12 +8,14 @@
  */
 import type { ColumnSpec } from '../../contract/data/tables.ts';
 import { withCurrentNames } from '../columns/renamed-record.ts';
+import { isCsv } from '../csv/separator.ts';
+import { groupBy } from '../group-by.ts';
 import { bodyFieldOf } from './body-field.ts';
 import { ABSENT, type Cell, type Decision } from './decision.ts';
 import { multiValueColumns } from './list-merge.ts';
 import { modelOf, buildMergedText, UNDECLARED, type MergeModel } from './merge-model.ts';
 import type { Period } from './periods.ts';
-import { groupAgreeing } from './stocktakings.ts';
+import { areRivalStocktakings, groupAgreeing } from './stocktakings.ts';
 import { columnOf, isProse, mergeKindOf, representativeOf, type Version } from './versions.ts';
 
 export { isProse };
@@ -35,10 +37,11 @@ export function autoMerge(
   key?: string,
 ): Merged | undefined {
   if (versions.length < 2 || base === undefined || [base, ...versions].some(({ deleted }) => deleted)) return undefined;
-  const model = automaticModelOf(versions, base, specs, periods, key);
-  // Equal texts are separate columns only if they are stocktakings, which the merge law would count as one version.
-  if (model.kind === 'text' && new Set(model.columns.map(({ value }) => value)).size < model.columns.length)
+  // The merge law would count equal texts as one version.
+  const files = versions.filter(({ contentType }) => isCsv(contentType));
+  if ([...groupBy(files, ({ value }) => value).values()].some((equal) => areRivalStocktakings(equal, base)))
     return undefined;
+  const model = automaticModelOf(versions, base, specs, periods, key);
   const contentType = typeIn(model);
   const isNote = model.kind === 'text' && [base, ...versions].every((version) => isProse(version.contentType));
   const text = textIn(model, isNote);
