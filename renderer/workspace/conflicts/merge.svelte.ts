@@ -5,6 +5,9 @@
  *                 │                             (or calm: nothing to merge)
  *                 └ a concurrent write is held in `newer` until the user loads it
  *
+ * The merge screen calls `load`. An open note passes each of its own reads to `follow` instead. A reader stays in
+ * `viewing`.
+ *
  * Invariant: a save always passes the context of `read`, which holds the versions on screen.
  */
 import { createContext } from 'svelte';
@@ -46,28 +49,30 @@ import {
 import { runUndo, undoOf, type Saved, type Undo, type WriteApi } from './model/saving.ts';
 import { savePlan } from './model/save-plan.ts';
 import { isChange, displayMessageOf } from '../../client/client.ts';
+import { commonAncestorOf } from '../../client/sibling.ts';
 import { oneAtATime } from '../../ui/one-at-a-time.ts';
 import { t } from './messages.ts';
 import { hasCode, readKey } from '../../../main/shared/reads.ts';
 import { visibleTitle } from '../../../main/shared/meaning/rows.ts';
 import { t as undoText } from '../../context/undo/messages.ts';
 import { changedNotice, stillHolds } from '../../context/undo/own-writes.ts';
-import type { UndoStack } from '../../context/undo/undo-stack.svelte.ts';
+import type { UndoStep } from '../../context/undo/undo-stack.svelte.ts';
 
 export const [getMerge, setMerge] = createContext<Merge>();
 
 export interface MergePorts {
   readonly api: WriteApi & Pick<Api, 'schema' | 'history'>;
   readonly storage: DraftStorage;
-  readonly undo?: Pick<UndoStack, 'push'>;
+  readonly undo?: { push(step: UndoStep): unknown };
   readonly onEvent: (handler: (event: ApiEvent) => void) => () => void;
   /** The team id, which keeps the drafts of different teams separate. */
   readonly team: string;
   /** This device's member id. Its versions come first. */
   readonly self: string;
+  readonly isReader?: boolean;
 }
 
-export type Phase = 'loading' | 'failed' | 'calm' | 'merging' | 'saving' | 'saved' | 'undoing';
+export type Phase = 'loading' | 'failed' | 'calm' | 'viewing' | 'merging' | 'saving' | 'saved' | 'undoing';
 
 const NO_COUNTS: MergeCounts = { questions: 0, resolved: 0, automatic: 0, overruled: 0 };
 
@@ -138,6 +143,7 @@ export class Merge {
   );
   readonly openCount = $derived(this.counts.questions - this.counts.resolved);
   readonly canSave = $derived(this.phase === 'merging' && !this.isCombining && this.outcome?.ready === true);
+  readonly isWriting = $derived(this.phase === 'saving' || this.phase === 'undoing');
   readonly touched = $derived(Object.keys(this.resolution.choices).length > 0);
 
   constructor(name: KeyName, ports: MergePorts) {
@@ -165,6 +171,19 @@ export class Merge {
       this.phase = 'failed';
       this.error = displayMessageOf(error);
     }
+  }
+
+  /** Shows versions that the caller has read, and keeps the choices that still apply. After a failure, nothing changes. */
+  async follow(versions: ReadResult): Promise<void> {
+    const { read: shown, saved } = this;
+    const isShown = shown !== null && dotsOf(shown) === dotsOf(versions) && baseDotOf(shown) === baseDotOf(versions);
+    // Showing the result of the save would end its undo.
+    if (isShown || (saved !== null && versions.siblings.length < 2)) return;
+    const read = await this.#fetch(Promise.resolve(versions)).catch(() => null);
+    if (read === null || this.#isClosed || this.isWriting || this.saved !== saved) return;
+    if (this.phase === 'merging' && this.touched) return this.#keepChoices(() => this.#show(read));
+    this.#show(read);
+    if (this.phase !== 'viewing') this.#restoreDraft(read);
   }
 
   loadNewer(): void {
@@ -363,7 +382,8 @@ export class Merge {
     this.newer = null;
     this.isNewerDismissed = false;
     this.saved = null;
-    this.phase = read.siblings.length > 1 ? 'merging' : 'calm';
+    if (read.siblings.length < 2) this.phase = 'calm';
+    else this.phase = this.#ports.isReader === true ? 'viewing' : 'merging';
   }
 
   /** Runs a function that changes the model, and carries the choices over. */
@@ -391,12 +411,9 @@ export class Merge {
     this.#storeDraft();
   }
 
-  #fetch(): Promise<MergeRead> {
+  #fetch(versions = this.#fetchVersions()): Promise<MergeRead> {
     const { api } = this.#ports;
-    const reading = this.#fetchVersions().then(async (read) => ({
-      ...read,
-      history: await readMergeHistory(api, this.name, read),
-    }));
+    const reading = versions.then(async (read) => ({ ...read, history: await readMergeHistory(api, this.name, read) }));
     return withColumns(api, this.name, reading);
   }
 
@@ -457,6 +474,10 @@ export class Merge {
       this.error = t('draftStorageFull');
     }
   }
+}
+
+function baseDotOf(read: ReadResult): string | undefined {
+  return commonAncestorOf(read)?.dot;
 }
 
 function dotsOf(read: ReadResult): string {

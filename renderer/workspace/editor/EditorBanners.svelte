@@ -1,7 +1,9 @@
 <script lang="ts">
   import { GitMerge } from '@lucide/svelte';
+  import type { Snippet } from 'svelte';
   import { languageOf } from '../../../main/shared/content-type.ts';
   import { plainFileName } from '../../../main/shared/meaning/rows.ts';
+  import { keyId } from '../../../main/shared/same-key.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import Banner from '../../ui/feedback/Banner.svelte';
@@ -11,6 +13,7 @@
   import { fromBase64 } from '../../client/base64.ts';
   import { authorName, writerName, writerOfMember, writerOfSibling } from '../../client/writer.ts';
   import { displayMessageOf } from '../../client/client.ts';
+  import { holdsNotes } from './entry/editable-siblings.ts';
   import type { Entry } from './entry/entry.svelte.ts';
   import { offerUndo } from './drafts/undo-discard.ts';
   import { notify } from '../../ui/feedback/notices.ts';
@@ -36,6 +39,12 @@
     if (disputed.length === 0) return t.rich('editableConflict', { count });
     const labels = disputed.map((field) => visible(declared.get(field)?.spec.label ?? field));
     return t.rich('fieldsInConflict', { fields: labels.join(', ') });
+  });
+
+  /** Stays true after the conflict has ended, so that the merge can be undone and a typed choice is not lost. */
+  let hadNoteConflict = $state(false);
+  $effect.pre(() => {
+    if (entry.inConflict && entry.versions !== null && holdsNotes(entry.versions)) hadNoteConflict = true;
   });
 
   /** Edits that were unsaved when this device became a reader. */
@@ -66,6 +75,28 @@
   }
 </script>
 
+{#snippet conflictBanner(progress?: Snippet, button?: Snippet)}
+  {#if entry.inConflict && !isDeleted}
+    <div class="conflict">
+      <Banner tone="conflict" testid="conflict-banner">
+        {#snippet icon()}<GitMerge />{/snippet}
+        <Message parts={conflictText} />
+        {@render progress?.()}
+        {#snippet actions()}
+          <a
+            class={{ primary: button === undefined }}
+            href={hrefOf({ screen: 'merge', bucket: entry.bucket, key: entry.key })}
+            data-testid="open-conflict"
+          >
+            {t(app.isReader || button !== undefined ? 'showVersions' : 'merge')}
+          </a>
+          {@render button?.()}
+        {/snippet}
+      </Banner>
+    </div>
+  {/if}
+{/snippet}
+
 {#if entry.readAs !== null}
   <Banner tone="info" testid="read-as">
     {t(entry.readAs.isGuess ? 'charsetGuessed' : 'charsetDeclared', { charset: entry.readAs.charset })}
@@ -83,21 +114,16 @@
     {/snippet}
   </Banner>
 {/if}
-{#if entry.inConflict && !isDeleted}
-  <Banner tone="conflict" testid="conflict-banner">
-    {#snippet icon()}<GitMerge />{/snippet}
-    <Message parts={conflictText} />
-    {#if entry.editsSibling && entry.read !== null && entry.current !== null}
-      {#await import('./conflict/OtherVersions.svelte') then { default: OtherVersions }}
-        <OtherVersions read={entry.read} current={entry.current} />
-      {/await}
-    {/if}
-    {#snippet actions()}
-      <a href={hrefOf({ screen: 'merge', bucket: entry.bucket, key: entry.key })} data-testid="open-conflict">
-        {t(app.isReader ? 'showVersions' : 'merge')}
-      </a>
-    {/snippet}
-  </Banner>
+{#if hadNoteConflict}
+  {#await import('./conflict/ConflictInPlace.svelte')}
+    {@render conflictBanner()}
+  {:then { default: ConflictInPlace }}
+    {#key `${keyId(entry)} ${app.isReader}`}<ConflictInPlace {entry} banner={conflictBanner} />{/key}
+  {:catch}
+    {@render conflictBanner()}
+  {/await}
+{:else}
+  {@render conflictBanner()}
 {/if}
 {#if entry.read?.otherTitle !== undefined && !app.isReader}<TitleQuestion {entry} other={entry.read.otherTitle} />{/if}
 {#if isStranded}
@@ -142,12 +168,31 @@
 {/if}
 
 <style>
-  a {
+  .conflict > :global(.banner) {
+    flex-wrap: wrap;
+  }
+  .conflict > :global(.banner > div.text) {
+    flex-basis: 14rem;
+  }
+  .conflict > :global(.banner > div.actions) {
+    margin-inline-start: auto;
+  }
+  a,
+  .conflict :global(button) {
     padding: var(--space-1) var(--space-3);
+    border: 0;
     border-radius: var(--radius-m);
-    background: var(--conflict);
-    color: var(--bg);
+    color: var(--conflict);
     font-weight: var(--weight-medium);
     text-decoration: none;
+    cursor: pointer;
+  }
+  a:not(.primary):hover {
+    text-decoration: underline;
+  }
+  a.primary,
+  .conflict :global(button) {
+    background: var(--conflict);
+    color: var(--bg);
   }
 </style>

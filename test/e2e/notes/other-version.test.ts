@@ -1,12 +1,12 @@
 // @tier ci
 // @needs browser
-/** Which version of a conflict a window opens, and what its banner tells of the other. */
+/** Which version of a conflict a window opens, and what a checklist shows of the other. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ReadResult } from '../../../main/contract/index.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { siblingsOf, writeApart } from '../harness/apart.ts';
-import { assertUsable, close, goTo } from '../harness/browser.ts';
+import { assertAccessible, assertUsable, close, goTo } from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
 import { setStage, writer } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
@@ -16,7 +16,7 @@ const list = (...texts: string[]): string =>
   JSON.stringify({ items: texts.map((text, id) => ({ id, text, done: false })) });
 const versions = async (): Promise<string> => JSON.stringify(await siblingsOf(stage.member(), 'desk', 'Shop'));
 
-test('the banner shows what else the other version has changed, and saves nothing', TIMEOUT, async () => {
+test('a checklist shows the other version’s changes, and saves nothing', TIMEOUT, async () => {
   await writeApart(stage.members, {
     bucket: 'desk',
     key: 'Shop',
@@ -31,17 +31,20 @@ test('the banner shows what else the other version has changed, and saves nothin
   await anna.page.getByTestId('item-done').nth(1).click();
   await anna.page.getByTestId('add-item').fill('Rice');
   await anna.page.keyboard.press('Enter');
-  await page.getByTestId('conflict-banner').getByText('1 item completed, 1 item added').waitFor();
-  await screenshotThemes(page, 'other-version-banner');
-  await assertUsable(page, 'the banner');
+  const marks = page.getByTestId('checklist').getByTestId('conflict-mark');
+  await marks.getByText('Rice').waitFor();
+  await marks.filter({ hasText: 'Tea' }).getByRole('img', { name: 'Done', exact: true }).waitFor();
+  assert.equal(await page.getByTestId('item-text').count(), 2);
+  await screenshotThemes(page, 'checklist-conflict');
+  await assertUsable(page, 'the marks');
 
   const before = await versions();
-  await page.getByRole('button', { name: 'Show changes' }).press('Enter');
-  await page.getByRole('dialog').getByText('Rice').waitFor();
-  await screenshotThemes(page, 'other-version-changes');
-  await assertUsable(page, 'the changes');
+  await marks.getByRole('button', { name: 'Conflict' }).press('Enter');
+  await page.getByRole('dialog').getByText('Soy').waitFor();
+  await screenshotThemes(page, 'checklist-conflict-question');
+  await assertAccessible(page, 'the question');
   await page.keyboard.press('Escape');
-  await page.locator('button:focus', { hasText: 'Show changes' }).waitFor();
+  await page.locator('button:focus', { hasText: 'Conflict' }).waitFor();
   await close(ben);
   assert.equal(await versions(), before);
 

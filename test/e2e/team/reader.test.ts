@@ -73,7 +73,7 @@ const READING = new Set(
     'key-search list-options editor-menu print-key bucket-menu toggle-wide toggle-side-panel open-history hide-done',
     'view-form menu-source save-file find-words history-source chosen-all chosen-clear choose-several sort-title sort-changed',
     'menu-open menu-favourite menu-copy-link menu-download menu-copies menu-choose menu-open-trash menu-open-export menu-bucket-settings',
-    'open-export open-trash bucket-settings reader-dismiss settings-quorums',
+    'open-export open-trash bucket-settings reader-dismiss settings-quorums review-conflict open-mark',
     'favourite-table copy-table-link print-table menu-favourite-table menu-copy-table-link menu-print-table',
     'table-filter view-filter view-options column column-menu column-sort-up column-sort-down column-group save-chosen view-reset',
     'view-tab layout-table layout-board layout-calendar due-for due-days trash-folder trash-history',

@@ -2,41 +2,34 @@ import type { Translation } from '../../../../main/shared/i18n/translator.ts';
 import type { t } from './messages.ts';
 
 export default {
-  otherVersions: {
-    also: 'Außerdem in der anderen Version: { $changes }.',
-    checked: `{ $count ->
-      [one] { $count } Punkt erledigt
-     *[other] { $count } Punkte erledigt
+  noteConflict: {
+    conflict: 'Konflikt',
+    resolved: 'Gelöst',
+    suggestion: 'Vorschlag',
+    overruled: 'Überschrieben',
+    conflicts: `{ $count ->
+      [one] { $count } Konflikt
+     *[other] { $count } Konflikte
     }`,
-    unchecked: `{ $count ->
-      [one] { $count } Punkt wieder geöffnet
-     *[other] { $count } Punkte wieder geöffnet
+    conflictsLeft: `{ $count ->
+      [0] Bereit zum Zusammenführen
+      [one] { $count } offener Konflikt
+     *[other] { $count } offene Konflikte
     }`,
-    added: `{ $count ->
-      [one] { $count } Punkt hinzugefügt
-     *[other] { $count } Punkte hinzugefügt
+    suggestions: `{ $count ->
+      [one] { $count } Vorschlag
+     *[other] { $count } Vorschläge
     }`,
-    edited: `{ $count ->
-      [one] { $count } Punkt bearbeitet
-     *[other] { $count } Punkte bearbeitet
-    }`,
-    removed: `{ $count ->
-      [one] { $count } Punkt entfernt
-     *[other] { $count } Punkte entfernt
-    }`,
-    lines: `{ $count ->
-      [one] { $count } Zeile geändert
-     *[other] { $count } Zeilen geändert
-    }`,
-    title: `{ $count ->
-      [one] Andere Version
-     *[other] Andere Versionen
-    }`,
-    show: 'Änderungen anzeigen',
-    againstBase: 'Verglichen mit der letzten Version vor dem Konflikt.',
-    againstCurrent: 'Verglichen mit der Version, die Sie bearbeiten.',
-    savedBy: 'Zuletzt von { $writer } gespeicherte Version',
-    merge: 'Automatisch zusammengeführte Version',
-    sameText: 'Der Text ist gleich.',
+    suggestionHint: 'Diese Änderung wird beim Zusammenführen der Versionen übernommen.',
+    review: 'Prüfen',
+    merge: 'Zusammenführen',
+    nextConflict: 'Nächster Konflikt',
+    position: '{ $number } von { $count }',
+    previous: 'Vorherige Änderung',
+    next: 'Nächste Änderung',
+    close: 'Schließen',
+    choice: 'Version in { $title } gewählt',
+    changedMeanwhile:
+      'Nicht zusammengeführt, weil sich die Versionen gerade geändert haben. Prüfen Sie sie und versuchen Sie es erneut.',
   },
 } satisfies Translation<typeof t>;

@@ -1,39 +1,31 @@
 import { translator } from '../../../../main/shared/i18n/translator.ts';
 
-export const t = translator('otherVersions', {
-  also: 'Also in the other version: { $changes }.',
-  checked: `{ $count ->
-    [one] { $count } item completed
-   *[other] { $count } items completed
+export const t = translator('noteConflict', {
+  conflict: 'Conflict',
+  resolved: 'Resolved',
+  suggestion: 'Suggestion',
+  overruled: 'Overridden',
+  conflicts: `{ $count ->
+    [one] { $count } conflict
+   *[other] { $count } conflicts
   }`,
-  unchecked: `{ $count ->
-    [one] { $count } item reopened
-   *[other] { $count } items reopened
+  conflictsLeft: `{ $count ->
+    [0] Ready to merge
+    [one] { $count } conflict to resolve
+   *[other] { $count } conflicts to resolve
   }`,
-  added: `{ $count ->
-    [one] { $count } item added
-   *[other] { $count } items added
+  suggestions: `{ $count ->
+    [one] { $count } suggestion
+   *[other] { $count } suggestions
   }`,
-  edited: `{ $count ->
-    [one] { $count } item edited
-   *[other] { $count } items edited
-  }`,
-  removed: `{ $count ->
-    [one] { $count } item removed
-   *[other] { $count } items removed
-  }`,
-  lines: `{ $count ->
-    [one] { $count } line changed
-   *[other] { $count } lines changed
-  }`,
-  title: `{ $count ->
-    [one] Other version
-   *[other] Other versions
-  }`,
-  show: 'Show changes',
-  againstBase: 'Compared with the last version before the conflict.',
-  againstCurrent: 'Compared with the version you’re editing.',
-  savedBy: 'Version last saved by { $writer }',
-  merge: 'Automatically merged version',
-  sameText: 'The text is the same.',
+  suggestionHint: 'This change is added when the versions are merged.',
+  review: 'Review',
+  merge: 'Merge',
+  nextConflict: 'Next conflict',
+  position: '{ $number } of { $count }',
+  previous: 'Previous change',
+  next: 'Next change',
+  close: 'Close',
+  choice: 'Chose a version in { $title }',
+  changedMeanwhile: 'Not merged, because the versions have just changed. Review them and merge again.',
 });

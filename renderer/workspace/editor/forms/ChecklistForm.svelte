@@ -45,6 +45,8 @@
     const keys = new Set(items.map(({ key }) => key));
     return shown.find(({ key }) => !keys.has(key))?.key;
   });
+  /** The ids of the conflict's marks, by the key of the item above them. */
+  const conflictMarks = $derived(form.entry.conflictMarkup?.marksBelow(shown));
 
   onMount(() => {
     const ahead = typedAhead.take(form.entry);
@@ -147,6 +149,9 @@
 </script>
 
 {#snippet added(after: string | null)}
+  {#each conflictMarks?.get(after) ?? [] as id (id)}
+    <li {@attach form.entry.conflictMarkup?.draw({ id })}></li>
+  {/each}
   {#each form.marks.added.filter((one) => one.after === after) as { item } (item.key)}
     <RemoteItem {form} {item} />
   {/each}

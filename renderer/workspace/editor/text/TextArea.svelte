@@ -201,6 +201,9 @@
     $effect(() => passages?.show(link.quotes));
     $effect(() => passages?.activate(link.activeId));
     $effect(() => editor?.markError(faultAt));
+    $effect(() => {
+      if (body === undefined && entry.conflictMarkup !== null) editor?.markConflict(entry.conflictMarkup.extension);
+    });
     $effect(() =>
       others?.show(
         shared.marks.map((mark) => ({
