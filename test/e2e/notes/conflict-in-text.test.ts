@@ -78,16 +78,17 @@ test('passages are chosen by mouse, and typing saves no suggestion', TIMEOUT, as
   await page.keyboard.type('Bye');
   await stored('Plan', BENS, `${annas(BASE)}Bye`);
   await ben.page.getByTestId('editor-text').getByText('Bye').waitFor();
-  await ben.page.getByTestId('editor-text').getByText('Open day').click();
+  await ben.page.getByTestId('editor-text').getByText('Doors open').click();
   await ben.page.keyboard.press('End');
-  await ben.page.keyboard.type(' 2027');
-  await progress(page, '1 conflict to resolve · 4 suggestions');
+  await ben.page.keyboard.type(' Be early.');
+  await text.locator('ins', { hasText: 'Be early.' }).waitFor();
+  await progress(page, '1 conflict to resolve');
 
   await text.getByText('45', { exact: true }).click();
   await popover.getByTestId('merge-take').filter({ hasText: '45' }).click();
   await screenshotThemes(page, 'note-conflict-table');
   await popover.getByRole('button', { name: 'Merge', exact: true }).click();
-  await stored('Plan', `${BENS.replace('| 60 |', '| 45 |').replace('day', 'day 2027')}Bye`);
+  await stored('Plan', `${BENS.replace('| 60 |', '| 45 |').replace('hour.', 'hour. Be early.')}Bye`);
   for (const one of [page, ben.page]) {
     await one.getByTestId('conflict-banner').waitFor({ state: 'detached' });
     await soon(async () => assert.equal(await one.locator('[data-mark]').count(), 0));
@@ -107,6 +108,13 @@ test('passages are chosen by keyboard, and choices and the merge are undone', TI
   await page.getByTestId('editor-text').getByText('Invite the neighbours').waitFor();
   await screenshotThemes(page, 'note-conflict-phone');
   await page.getByTestId('editor-text').focus();
+  await page.keyboard.press('Control+a');
+  const copied = await page.getByTestId('editor-text').evaluate((text) => {
+    const clipboardData = new DataTransfer();
+    text.dispatchEvent(new ClipboardEvent('copy', { clipboardData, bubbles: true, cancelable: true }));
+    return clipboardData.getData('text/plain');
+  });
+  assert.deepEqual(copied.match(/nine|ten\b|ladder|neighbours|Conflict/g), ['nine', 'ladder']);
   for (const key of ['Control+Home', 'ArrowDown', 'ArrowDown']) await page.keyboard.press(key);
   await press('Alt+Enter', '[role=radiogroup]');
   await screenshotThemes(page, 'note-conflict-phone-question');

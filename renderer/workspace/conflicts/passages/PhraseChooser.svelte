@@ -174,7 +174,7 @@
   </span>
 {/snippet}
 
-{#if phrases.length > 1}
+{#if phrases.length > 1 && merge.phase !== 'viewing'}
   {const Chevron = $derived(isOpen ? ChevronDown : ChevronRight)}
   <div class="chooser" bind:this={root} data-testid="merge-phrases">
     <div class="inline-s">

@@ -38,6 +38,7 @@
   let opener: Element | null = null;
   let bannerButton = $state<HTMLElement>();
   let isClosed = false;
+  let isSaving = false;
   const isOpen = $derived(opened !== null && conflict.marks.has(opened.id));
   /** The text does not show a chosen deletion, so only its question saves it. */
   const isMergeable = $derived(merge.phase !== 'viewing' && merge.openCount === 0 && !conflict.deletes);
@@ -128,8 +129,9 @@
   }
 
   async function save(): Promise<void> {
-    if (!merge.canSave) return;
-    if (!(await conflict.save())) {
+    if (!merge.canSave || isSaving) return;
+    isSaving = true;
+    if (!(await conflict.save().finally(() => (isSaving = false)))) {
       notify('info', t('changedMeanwhile'));
       review();
     } else if (merge.saved !== null && !isClosed) focusText();
@@ -190,3 +192,9 @@
   <QuestionPopover {conflict} {opened} {anchorOf} onGo={go} onSave={() => void save()} onClose={close} />
 {/if}
 <MergeNotices />
+
+<style>
+  span {
+    display: inline-block;
+  }
+</style>

@@ -3,6 +3,7 @@
   import { Check, GitMerge } from '@lucide/svelte';
   import { sameCell } from '../../../../main/shared/merge/decision.ts';
   import { isItemDecision } from '../../conflicts/checklists/items.ts';
+  import { continuesTable } from '../../conflicts/passages/excerpt.ts';
   import NoteText from '../../conflicts/passages/NoteText.svelte';
   import Authors from '../../conflicts/questions/Authors.svelte';
   import ValueText from '../../conflicts/values/ValueText.svelte';
@@ -27,7 +28,7 @@
   {const isItem = $derived(isItemDecision(decision))}
   <div
     class={['mark', status, { item: isItem, block: isItem || lines !== undefined }]}
-    data-removes={(isItem && own.is === 'value' && result.is !== 'value') || undefined}
+    data-replaces={(isItem && own.is === 'value' && !sameCell(own, result)) || undefined}
     data-disputes={(isItem && own.is === 'value' && status === 'conflict') || undefined}
     data-testid="conflict-mark"
     data-state={status}
@@ -35,7 +36,10 @@
     {#if lines !== undefined}
       <!-- An excerpt of a list begins at the margin. Two spaces or a tab are one level. -->
       {const depth = $derived(lines.isMarkdown && decision.enclosure?.is === 'list' ? depthOf(lines.text) : 0)}
-      <div class={['lines', { whole: lines.against === '' }]} style:--depth={depth}>
+      <div
+        class={['lines', { whole: lines.against === '', rows: continuesTable(lines.text, decision.enclosure) }]}
+        style:--depth={depth}
+      >
         <NoteText {...lines} enclosure={decision.enclosure} showsReplaced />
       </div>
     {:else if isItem && !sameCell(own, result)}
@@ -86,6 +90,14 @@
   .whole :global(.static-page [data-change='new']:not(ins)::before) {
     content: none;
   }
+  .lines :global(.static-page :is(td, th)[data-change]) {
+    border-radius: 0;
+  }
+  /* Rows repeat the header of their table, which is not new. */
+  .whole.rows :global(.static-page th[data-change='new']:not(ins)) {
+    background: none;
+    text-decoration: none;
+  }
   .item {
     align-items: center;
     padding: var(--space-1) var(--space-2) var(--space-2) 1.75rem;
@@ -108,11 +120,9 @@
     gap: 0.7em;
   }
   /* The mark of an item follows its row. */
-  :global(li:has(+ li > [data-removes]) textarea) {
+  :global(li:has(+ li > [data-replaces]) textarea) {
+    color: var(--text-muted);
     text-decoration: line-through;
-  }
-  :global(li:has(+ li > [data-removes])) {
-    background: var(--removed-soft);
   }
   :global(li:has(+ li > [data-disputes])) {
     background: var(--conflict-soft);
@@ -146,5 +156,10 @@
   }
   .suggestion button:hover {
     background: var(--surface-hover);
+  }
+  @media (max-width: 37.4375rem) and (min-height: 30rem) {
+    .item {
+      padding-inline-start: 1.125rem;
+    }
   }
 </style>

@@ -108,11 +108,15 @@ function wordEdits(before: string, after: string, enclosure: Enclosure | undefin
 function wholeWordSplices(before: string, after: string): readonly Splice[] {
   const [old, next] = [splitWords(before), splitWords(after)];
   const starts = startsOf(old);
-  return joinedHunks(old, hunks(old, next), isBlankLine).map(({ at, removed, to, added }) => ({
-    from: starts[at] ?? 0,
-    to: starts[at + removed] ?? 0,
-    insert: next.slice(to, to + added).join(''),
-  }));
+  return joinedHunks(old, hunks(old, next), isBlankLine).map(({ at, removed, to, added }) => {
+    // A diff finds an added sentence before the full stop of the previous one.
+    const shift = removed === 0 && /^[.!?。]$/.test(old[at] ?? '') && old[at] === next[to] ? 1 : 0;
+    return {
+      from: starts[at + shift] ?? 0,
+      to: starts[at + removed + shift] ?? 0,
+      insert: next.slice(to + shift, to + added + shift).join(''),
+    };
+  });
 }
 
 /** The offset of each part, and then their total length. */

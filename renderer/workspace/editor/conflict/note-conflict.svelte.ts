@@ -11,6 +11,7 @@ import type { App } from '../../../context/app.svelte.ts';
 import { windowStorage } from '../../../client/window-storage.ts';
 import type { ChecklistItem } from '../../../content/forms/checklist.ts';
 import { oneAtATime } from '../../../ui/one-at-a-time.ts';
+import { itemIn } from '../../conflicts/checklists/items.ts';
 import { Merge } from '../../conflicts/merge.svelte.ts';
 import type { QuestionState } from '../../conflicts/model/questions.ts';
 import { columnByDot } from '../../conflicts/model/siblings.ts';
@@ -56,7 +57,8 @@ export class NoteConflict {
   readonly #model = $derived.by(() => {
     const { model, phase } = this.merge;
     const isOpen = this.#entry.inConflict && ['viewing', 'merging', 'saving'].includes(phase);
-    const showsOneVersion = this.#entry.disputed === undefined;
+    // A reader's checklist already has the merged items, unless they are disputed.
+    const showsOneVersion = this.#entry.disputed?.includes('items') ?? true;
     return isOpen && showsOneVersion && model?.kind !== 'binary' && model?.table === undefined ? model : null;
   });
   /** The dot that the version on screen has in `merge`. */
@@ -168,6 +170,9 @@ export class NoteConflict {
     const state = MARK_STATES[this.merge.stateOf(question)];
     const own = decision.cells[this.#column] ?? ABSENT;
     const result = (state === 'conflict' ? undefined : this.merge.cellOf(decision)) ?? own;
-    return state === 'suggestion' && sameCell(own, result) ? undefined : { decision, state, own, result };
+    // Enter in a checklist leaves an empty item for the next entry.
+    const addsEmptyItem = own.is === 'absent' && itemIn(result)?.['text'] === '';
+    const isNoNews = sameCell(own, result) || addsEmptyItem;
+    return state === 'suggestion' && isNoNews ? undefined : { decision, state, own, result };
   }
 }

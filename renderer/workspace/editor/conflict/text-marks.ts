@@ -49,6 +49,7 @@ interface Drawn {
 
 const COMPOSITION_POLL_MS = 200;
 const MARGIN_PX = 96;
+const REMOVED_LINE = Decoration.line({ class: 'cm-removed-line' });
 const setMarks = StateEffect.define<readonly TextMark[]>();
 
 export class TextMarks {
@@ -69,6 +70,7 @@ export class TextMarks {
       ViewPlugin.define((view) => this.#attach(view)),
       EditorView.updateListener.of((update) => this.#onUpdate(update)),
       keymap.of([{ key: 'Alt-Enter', run: (view) => this.#openAtCursor(view), scope }]),
+      EditorView.domEventObservers({ keydown: ({ key }) => void (key.startsWith('Arrow') && ports.close()) }),
       Prec.high(keymap.of([{ key: 'Escape', run: ports.close }])),
     ];
   }
@@ -203,6 +205,8 @@ function decorationsOf(state: EditorState, mark: TextMark, draw: TextMarksPorts[
     // With its last line break, the deletion would enclose the button.
     const end = from + state.sliceDoc(from, to).replace(/\n+$/, '').length;
     if (from < end) ranges.push(Decoration.mark({ tagName: 'del', class: 'cm-removed', attributes }).range(from, end));
+    // A line that is drawn as a picture or a rule has no text to strike out.
+    if (!isInline) for (const line of linesIn(state, { from, to: end })) ranges.push(REMOVED_LINE.range(line.from));
     if (isInline && insert !== '') {
       ranges.push(Decoration.widget({ widget: new WordsWidget(id, insert), side: 1 }).range(to));
     } else if (!isBlankLine(insert)) {
@@ -215,7 +219,7 @@ function decorationsOf(state: EditorState, mark: TextMark, draw: TextMarksPorts[
   return [...ranges, Decoration.widget({ widget: new MarkWidget({ id }, false, draw), side: 2 }).range(lastLine.to)];
 }
 
-function linesIn({ doc }: EditorState, { from, to }: TextMark): readonly Line[] {
+function linesIn({ doc }: EditorState, { from, to }: Pick<Edit, 'from' | 'to'>): readonly Line[] {
   if (from === to) return [];
   const [first, last] = [doc.lineAt(from).number, doc.lineAt(to - 1).number];
   return Array.from({ length: last - first + 1 }, (_, index) => doc.line(first + index));
@@ -311,11 +315,14 @@ class MarkWidget extends WidgetType {
 
 /** A tint with a bar in the margin, which moves no text. It is raised, because a line's spacing is below it. */
 function tint(ground: string, ink: string): Record<string, string> {
-  return { borderImage: `linear-gradient(to right, ${ink} 3px, ${ground} 3px) 0 fill / 0 0 4px / 4px 10px 0` };
+  return { borderImage: `linear-gradient(90deg, ${ink} 3px, ${ground} 3px) 0 fill / 0 0 4px / 4px 10px 0` };
 }
 
 const theme = EditorView.theme({
   '.cm-line.cm-conflict': tint('color-mix(in oklab, var(--conflict) 12%, transparent)', 'var(--conflict)'),
+  '.cm-line.cm-removed-line': tint('transparent', 'var(--danger)'),
+  '.cm-removed-line :is(.cm-tag, .note-property-name)': { textDecoration: 'line-through' },
+  '.cm-removed-line img': { opacity: '0.5', outline: '3px dashed var(--danger)' },
   '.cm-line.cm-resolved, .cm-line.cm-overruled': tint('transparent', 'var(--accent)'),
   'tr[data-mark-row]': { background: 'var(--bg-sunken)' },
   'tr[data-mark-row][data-mark]': { background: 'var(--conflict-soft)' },

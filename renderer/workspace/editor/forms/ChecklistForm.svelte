@@ -9,6 +9,7 @@
   import { pastedItems, type PastedItem } from '../../../content/forms/pasted.ts';
   import type { RecordField } from '../../../../main/shared/fields/record.ts';
   import { fromField } from '../../../../main/shared/fields/text-field.ts';
+  import type { ConflictMarkup } from '../conflict/note-conflict.svelte.ts';
   import type { Form } from './form.svelte.ts';
   import Progress from '../../../ui/feedback/Progress.svelte';
   import ChecklistRow from './ChecklistRow.svelte';
@@ -22,8 +23,9 @@
     items: readonly ChecklistItem[];
     /** The object's members other than `items`. */
     fields: readonly RecordField[];
+    conflict: ConflictMarkup | null;
   }
-  let { form, items, fields }: Props = $props();
+  let { form, items, fields, conflict }: Props = $props();
 
   const app = getApp();
 
@@ -46,7 +48,7 @@
     return shown.find(({ key }) => !keys.has(key))?.key;
   });
   /** The ids of the conflict's marks, by the key of the item above them. */
-  const conflictMarks = $derived(form.entry.conflictMarkup?.marksBelow(shown));
+  const conflictMarks = $derived(conflict?.marksBelow(shown));
 
   onMount(() => {
     const ahead = typedAhead.take(form.entry);
@@ -150,7 +152,7 @@
 
 {#snippet added(after: string | null)}
   {#each conflictMarks?.get(after) ?? [] as id (id)}
-    <li {@attach form.entry.conflictMarkup?.draw({ id })}></li>
+    <li {@attach conflict?.draw({ id })}></li>
   {/each}
   {#each form.marks.added.filter((one) => one.after === after) as { item } (item.key)}
     <RemoteItem {form} {item} />

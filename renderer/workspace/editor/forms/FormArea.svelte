@@ -111,7 +111,7 @@
 >
   <div class="page">
     {#if form.shape?.form === 'checklist'}
-      <ChecklistForm {form} items={form.shape.items} fields={form.shape.fields} />
+      <ChecklistForm {form} items={form.shape.items} fields={form.shape.fields} conflict={entry.conflictMarkup} />
     {:else if form.shape?.form === 'record'}
       {#key bucket}<RecordPage {form} {entry} {live} {pictures} fields={form.shape.fields} />{/key}
     {:else}

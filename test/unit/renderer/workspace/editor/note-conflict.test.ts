@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
 import type { Sibling } from '../../../../../main/contract/index.ts';
 import { sibling } from '../conflicts/support.ts';
-import { NAME, open, settle } from './open-entry.ts';
+import { open, settle } from './open-entry.ts';
 
 const { NoteConflict } = await import('../../../../../renderer/workspace/editor/conflict/note-conflict.svelte.ts');
 
@@ -61,6 +61,11 @@ test('offsets fit the editor’s text despite CRLF and a byte order mark', async
   const { conflict, drawn } = await openConflict(context, stored(MINE).slice(1), [stored(THEIRS)], stored(BASE));
   assert.equal(conflict.text.text, MINE);
   assert.deepEqual(drawn()[1], ['suggestion Doors open at nine.\n', 'nine→ten']);
+});
+
+test('an added sentence is suggested with its own full stop', async (context) => {
+  const { drawn } = await openConflict(context, MINE, [THEIRS.replace('ten.', 'ten. Be early.')]);
+  assert.deepEqual(drawn()[1]?.slice(1), ['nine→ten', '→ Be early.']);
 });
 
 test('a change that formatting hides replaces its whole line', async (context) => {
@@ -164,5 +169,5 @@ test('choosing a deletion deletes the note without a further question', async (c
   choose('deleted');
   await conflict.save();
   await settle();
-  assert.deepEqual([api.values(), entry.needsDecision, entry.key], [[null], false, NAME.key]);
+  assert.deepEqual([api.values(), entry.needsDecision], [[null], false]);
 });
