@@ -322,7 +322,7 @@ const theme = EditorView.theme({
   '.cm-line.cm-conflict': tint('color-mix(in oklab, var(--conflict) 12%, transparent)', 'var(--conflict)'),
   '.cm-line.cm-removed-line': tint('transparent', 'var(--danger)'),
   '.cm-removed-line :is(.cm-tag, .note-property-name)': { textDecoration: 'line-through' },
-  '.cm-removed-line img': { opacity: '0.5', outline: '3px dashed var(--danger)' },
+  '.cm-removed-line .note-picture img': { opacity: '0.5', outline: '3px dashed var(--danger)' },
   '.cm-line.cm-resolved, .cm-line.cm-overruled': tint('transparent', 'var(--accent)'),
   'tr[data-mark-row]': { background: 'var(--bg-sunken)' },
   'tr[data-mark-row][data-mark]': { background: 'var(--conflict-soft)' },

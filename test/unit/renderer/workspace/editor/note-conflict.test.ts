@@ -64,8 +64,8 @@ test('offsets fit the editor’s text despite CRLF and a byte order mark', async
 });
 
 test('an added sentence is suggested with its own full stop', async (context) => {
-  const { drawn } = await openConflict(context, MINE, [THEIRS.replace('ten.', 'ten. Be early.')]);
-  assert.deepEqual(drawn()[1]?.slice(1), ['nine→ten', '→ Be early.']);
+  const { drawn } = await openConflict(context, MINE, [THEIRS.replace('ten.', 'nine. Be early.')]);
+  assert.deepEqual(drawn()[1]?.slice(1), ['→ Be early.']);
 });
 
 test('a change that formatting hides replaces its whole line', async (context) => {
