@@ -134,6 +134,7 @@ test('passages are chosen by keyboard, and choices and the merge are undone', TI
   await page.keyboard.press('Control+z');
   await stored('Keys', BENS, annas(BASE));
   await page.getByTestId('editor-text').getByTestId('conflict-mark').first().waitFor();
+  assert.match(await page.getByTestId('editor-text').innerText(), /on Tuesday/);
   await close(anna);
 });
 

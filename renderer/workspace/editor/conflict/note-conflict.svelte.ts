@@ -114,7 +114,11 @@ export class NoteConflict {
     const { versions, current } = this.#entry;
     if (versions === null) return;
     this.#dots = [current?.dot ?? '', this.#ownDot];
-    if (versions.siblings.length > 1 || this.merge.phase !== 'calm') await this.merge.follow(versions);
+    // An undo restores the versions in this order, and the editor continues in the last one.
+    const siblings = versions.siblings.toSorted(
+      (a, b) => Number(a.dot === current?.dot) - Number(b.dot === current?.dot),
+    );
+    if (siblings.length > 1 || this.merge.phase !== 'calm') await this.merge.follow({ ...versions, siblings });
   });
 
   marksBelow(items: readonly ChecklistItem[]): ReturnType<ConflictMarkup['marksBelow']> {

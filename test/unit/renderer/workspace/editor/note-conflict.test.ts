@@ -104,6 +104,15 @@ test('a merge includes unsaved typing', async (context) => {
   assert.deepEqual([api.values(), entry.text], [[`${THEIRS}More.\n`], `${THEIRS}More.\n`]);
 });
 
+test('undoing a merge returns to the version that was on screen', async (context) => {
+  const { conflict, entry, app, choose, tell } = await openConflict(context, MINE, [THEIRS]);
+  choose('Friday');
+  await conflict.save();
+  await app.undo.undoLast();
+  await tell();
+  assert.deepEqual([entry.editsSibling, entry.text], [true, MINE]);
+});
+
 test('typing in a chosen passage reopens it, and is not merged away', async (context) => {
   const { conflict, entry, api, choose } = await openConflict(context, MINE, [THEIRS]);
   choose('Friday');
