@@ -12,7 +12,8 @@
   import { setNoteName } from '../../conflicts/passages/note-context.ts';
   import type { Entry } from '../entry/entry.svelte.ts';
   import ConflictMark from './ConflictMark.svelte';
-  import { NoteConflict, type ConflictMarkup, type MarkParts } from './note-conflict.svelte.ts';
+  import type { ConflictMarkup, MarkParts } from './markup.ts';
+  import { NoteConflict } from './note-conflict.svelte.ts';
   import QuestionPopover from './QuestionPopover.svelte';
   import { TextMarks } from './text-marks.ts';
   import { t } from './messages.ts';

@@ -7,7 +7,8 @@
   import NoteText from '../../conflicts/passages/NoteText.svelte';
   import Authors from '../../conflicts/questions/Authors.svelte';
   import ValueText from '../../conflicts/values/ValueText.svelte';
-  import type { MarkParts, NoteConflict } from './note-conflict.svelte.ts';
+  import type { MarkParts } from './markup.ts';
+  import type { NoteConflict } from './note-conflict.svelte.ts';
   import { t } from './messages.ts';
 
   interface Props extends MarkParts {

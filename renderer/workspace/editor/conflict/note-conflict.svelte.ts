@@ -4,8 +4,6 @@
  * Choices and suggestions are only drawn. The editor's text stays one version, and typing is saved to it alone. The
  * merge is computed from saved versions, so a keystroke costs none.
  */
-import type { Extension } from '@codemirror/state';
-import type { Attachment } from 'svelte/attachments';
 import { ABSENT, sameCell, type Decision } from '../../../../main/shared/merge/decision.ts';
 import type { App } from '../../../context/app.svelte.ts';
 import { windowStorage } from '../../../client/window-storage.ts';
@@ -18,24 +16,7 @@ import { columnByDot } from '../../conflicts/model/siblings.ts';
 import { textOf } from '../entry/editable-siblings.ts';
 import type { Entry } from '../entry/entry.svelte.ts';
 import { itemAnchors, markedText, type Mark, type MarkedText, type MarkState } from './marks.ts';
-
-/** What a `ConflictMark` draws. */
-export interface MarkParts {
-  /** The id of the decision. */
-  readonly id: string;
-  /** Lines to draw, and the lines that they replace. */
-  readonly lines?: { readonly text: string; readonly against: string; readonly isMarkdown: boolean };
-  /** The button stands in another part of the same mark. */
-  readonly hidesButton?: boolean;
-}
-
-/** Lets the text editor and the checklist show a conflict without importing the merge code. */
-export interface ConflictMarkup {
-  readonly extension: Extension;
-  /** The ids of the marks by the key of the item above them; `null` is the top of the list. */
-  marksBelow(items: readonly ChecklistItem[]): ReadonlyMap<string | null, readonly string[]>;
-  draw(parts: MarkParts): Attachment;
-}
+import type { ConflictMarkup } from './markup.ts';
 
 const MARK_STATES: Readonly<Record<QuestionState, MarkState>> = {
   open: 'conflict',

@@ -32,7 +32,7 @@ import { focusSelection, tablesOf } from '../../../content/notes/table-focus.ts'
 import { shownSplices } from '../../../content/text/line-endings.ts';
 import { holdScrollAnchor } from '../text/scroll-anchor.ts';
 import type { Edit, MarkedText, TextMark } from './marks.ts';
-import type { MarkParts } from './note-conflict.svelte.ts';
+import type { MarkParts } from './markup.ts';
 
 export interface TextMarksPorts {
   /** Renders a `ConflictMark`, and returns the function that removes it. */

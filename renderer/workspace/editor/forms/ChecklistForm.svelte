@@ -9,7 +9,7 @@
   import { pastedItems, type PastedItem } from '../../../content/forms/pasted.ts';
   import type { RecordField } from '../../../../main/shared/fields/record.ts';
   import { fromField } from '../../../../main/shared/fields/text-field.ts';
-  import type { ConflictMarkup } from '../conflict/note-conflict.svelte.ts';
+  import type { ConflictMarkup } from '../conflict/markup.ts';
   import type { Form } from './form.svelte.ts';
   import Progress from '../../../ui/feedback/Progress.svelte';
   import ChecklistRow from './ChecklistRow.svelte';
