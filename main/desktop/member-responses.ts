@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { parseJsonOrNull, parseOrNull } from '../base/formats/parse.ts';
 import { titleOfRow } from '../shared/meaning/rows.ts';
 import { autoMerge } from '../shared/merge/auto-merge.ts';
-import { multiValueColumns } from '../shared/merge/list-merge.ts';
+import { multiValueColumns } from '../shared/merge/cell-values.ts';
 import { periodsOf } from '../shared/merge/periods.ts';
 import type { Waiting } from './quit-plan.ts';
 import type { DesktopFacts, MemberPhase } from './tray-model.ts';
@@ -139,7 +139,14 @@ const versionsSchema = v.object({
 });
 
 const calendarsSchema = v.object({
-  columns: v.array(v.object({ field: v.string(), kind: v.string(), deleted: v.exactOptional(v.boolean()) })),
+  columns: v.array(
+    v.object({
+      field: v.string(),
+      kind: v.string(),
+      deleted: v.exactOptional(v.boolean()),
+      multiple: v.optional(v.unknown()),
+    }),
+  ),
   views: v.array(v.looseObject({ layout: v.string() })),
 });
 

@@ -24,7 +24,7 @@ export async function due(call: Invocation): Promise<ExitCode> {
     whenOf(item),
     ...[item.bucket, textOf(item), item.field].map(showName),
     item.date,
-    item.person === null ? 'everybody' : showName(item.person),
+    item.person === null ? 'everybody' : showName(item.people?.join(', ') ?? item.person),
     ...(hasTimes ? [item.time ?? '-'] : []),
     ...(hasTitles ? [showName(item.title ?? '-')] : []),
   ]);

@@ -42,8 +42,10 @@ export interface DueItem extends Occurrence {
   readonly label: string;
   /** The days from today to `date`: negative if overdue. */
   readonly inDays: number;
-  /** `null` if everybody is reminded. */
+  /** `null` if everybody is reminded. Of several people, it is the member's user or else the first. */
   readonly person: string | null;
+  /** All who are reminded, if the row names several. */
+  readonly people?: readonly string[];
   /** `every` is this row's interval. */
   readonly repeat?: NonNullable<Reminder['repeat']>;
 }

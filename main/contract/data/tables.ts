@@ -53,6 +53,8 @@ export interface ColumnSpec {
   readonly formerChoices?: readonly { readonly name: string; readonly choice: string }[];
   /** `text`: the column holds the rows' titles, or their Markdown bodies. The first column of each role counts. */
   readonly role?: 'title' | 'body';
+  /** `person` and `file`: a cell can hold several values, and additions that are made apart all stay. */
+  readonly multiple?: boolean;
   /** `link`: the bucket of the linked records. */
   readonly folder?: string;
   /** `formula`: the expression, without a leading `=`. */

@@ -5,7 +5,7 @@ import type { ColumnSpec, SchemaChange, TableSchema } from '../../contract/index
 import type { Engine } from '../../base/engine/engine.ts';
 import { listPages } from '../../base/engine/every-key.ts';
 import { EMPTY_SCHEMA } from '../../shared/columns/changes.ts';
-import { multiValueColumns } from '../../shared/merge/list-merge.ts';
+import { multiValueColumns } from '../../shared/merge/cell-values.ts';
 import { type Period, periodsOf } from '../../shared/merge/periods.ts';
 import type { Access } from '../../base/engine/register-bucket.ts';
 import { isSetUp } from '../../base/engine/internal-buckets.ts';

@@ -4,7 +4,7 @@ import { isByMember } from '../../../p2p/write-id.ts';
 import { isJsonType } from '../../shared/type-essence.ts';
 import { dotOf, isLive } from '../../base/formats/versions.ts';
 import type { ColumnSpec, MergeChoice } from '../../contract/index.ts';
-import { hasTrait } from '../../shared/fields/column-types.ts';
+import { hasTrait, splitCell } from '../../shared/fields/column-types.ts';
 import { bodyFieldOf } from '../../shared/merge/body-field.ts';
 import { childrenOf, type ValuePath } from '../../shared/merge/change-places.ts';
 import { isArray, isObject, type Json } from '../../shared/merge/json-value.ts';
@@ -50,7 +50,7 @@ function choiceAt(
   const [field] = path;
   const column = columns.find((one) => one.field === field);
   const isPlain = (value: Json): boolean =>
-    isArray(value) ? column?.kind === 'choices' && value.every((one) => typeof one === 'string') : !isObject(value);
+    isArray(value) ? column !== undefined && splitCell(column, value) !== undefined : !isObject(value);
   if (field === undefined || field === bodyFieldOf(columns) || !isPlain(chosen) || !isPlain(yours)) return undefined;
   const isItemText = path.at(-1) === 'text' && path.at(-2)?.startsWith('#') === true;
   if (path.length > 1) return isItemText ? { chosen, yours } : undefined;

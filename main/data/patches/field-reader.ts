@@ -7,7 +7,7 @@ import { key as keySchema } from '../../base/formats/schemas.ts';
 import { localDay } from '../../base/formats/timestamp.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { ColumnSpec, FieldChanges, FieldPatch, FieldWarning, FieldWarnings } from '../../contract/index.ts';
-import { isEmptyValue, columnTypeOf } from '../../shared/fields/column-types.ts';
+import { isEmptyValue, columnTypeOf, holdsSeveral } from '../../shared/fields/column-types.ts';
 import { columnsNamed } from '../../shared/meaning/columns.ts';
 import { readValue, valueJson } from '../../shared/meaning/values.ts';
 import { english, nameList } from '../../shared/phrases.ts';
@@ -135,7 +135,9 @@ export class FieldReader {
 
   async #coerceValue(column: ColumnSpec, json: string, stored: Stored): Promise<string> {
     const value: unknown = JSON.parse(json.trim());
-    if (misfitOf(column, value) === undefined) return json;
+    // A list of names fits as one name too. A name that the cell already holds is not split.
+    const isList = column.kind === 'person' && holdsSeveral(column) && typeof value === 'string';
+    if (isList ? value === (await stored(column.field)) : misfitOf(column, value) === undefined) return json;
     const text = typeof value === 'string' ? value : json.trim();
     if (column.kind === 'link') {
       const id = await this.#linkTo(column, text, await stored(column.field));
@@ -214,6 +216,8 @@ function misfitOf(column: ColumnSpec, value: unknown): string | undefined {
   if (column.kind === 'formula') return 'A formula computes this column';
   if (column.kind === 'link' && typeof value === 'string' && !isRecordId(value))
     return 'A link is the id of a row; the option "labels" accepts a title or key';
+  if (column.kind === 'person' && Array.isArray(value) && !holdsSeveral(column))
+    return 'Several people need a column with "multiple"';
   return columnTypeOf(column).fits(value) ? undefined : columnTypeOf(column).misfit();
 }
 

@@ -1,7 +1,7 @@
 /** Answers a query with one page. It scans the bucket's rows, and keeps only the matches of that page. */
 import type { Engine } from '../../base/engine/engine.ts';
 import type { Params, QueriedRecord, QueryPage, QueryWarning } from '../../contract/index.ts';
-import { withCurrentChoices } from '../../shared/columns/choices.ts';
+import { renamedValue, withCurrentChoices } from '../../shared/columns/choices.ts';
 import { FormulaError } from '../../shared/formula/formula-error.ts';
 import { t } from '../../shared/messages/queries.ts';
 import { roundedIntegers } from '../../shared/rounded-integers.ts';
@@ -135,7 +135,7 @@ function cellReader({ specs, fields }: Criteria, sources: TableSources): (row: T
     if (spec === undefined) return value;
     if (spec.deleted === true) return undefined;
     if (spec.kind === 'formula') return sources.unlessForbidden(() => sources.result(field, row));
-    if (typeof value === 'string' && spec.kind === 'person') return sources.person(value);
+    if (spec.kind === 'person') return renamedValue(value, (name) => sources.person(name));
     if (typeof value === 'string' && spec.kind === 'link') return sources.unlessForbidden(() => sources.keyOf(value));
     return withCurrentChoices(spec, value);
   };

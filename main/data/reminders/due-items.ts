@@ -9,6 +9,7 @@ import type {
 } from '../../contract/index.ts';
 import { formerNames } from '../../shared/columns/choices.ts';
 import { conditionColumn, intervalColumn, meetsCondition, repeatOfRow } from '../../shared/columns/reminder-rules.ts';
+import { stringEntries } from '../../shared/fields/kinds/choice.ts';
 import { titleCell } from '../../shared/meaning/rows.ts';
 import { titleColumn } from '../../shared/columns/roles.ts';
 import { nameResolver } from '../../shared/people/names.ts';
@@ -71,21 +72,23 @@ export function dateQueryOf(column: ReminderColumn, today: string, days: number)
 /** Lists the occurrences in the rows, earliest first. */
 export function dueItems(columns: readonly ReminderColumn[], { today, rows, people, me }: Sources): readonly Derived[] {
   const resolve = nameResolver(people);
-  // The reminders of somebody without a device go to everybody.
+  // A reminder goes to everybody if none of its people has a device.
   const known = new Set(people.flatMap(({ name, devices }) => (devices.length > 0 ? name : [])));
   const all = columns.flatMap((column, position) => {
     const { bucket, field, label, daysBefore = 0 } = column;
     const fields = otherFields(column);
     const found = new Map<string, Derived>();
     for (const { key, day, time, values } of rows[position] ?? []) {
-      const { name, isMet, ...own } = readRow(column, new Map(fields.map((one, at) => [one, values[at]])));
+      const { names, isMet, ...own } = readRow(column, new Map(fields.map((one, at) => [one, values[at]])));
       if (!isDay(day) || !isMet) continue;
-      const person = name !== undefined && known.has(resolve(name)) ? resolve(name) : null;
+      const reminded = [...new Set(names.map(resolve))].filter((name) => known.has(name));
+      const person = reminded.find((name) => name === me) ?? reminded[0] ?? null;
+      const whom = { person, ...(reminded.length > 1 && { people: reminded }) };
       const inDays = daysBetween(today, day);
       // Siblings may agree on the date and name different people. Each of them is reminded.
       if (found.get(day + key)?.isMine === true) continue;
       found.set(day + key, {
-        item: { bucket, key, field, date: day, ...(time !== '' && { time }), label, inDays, person, ...own },
+        item: { bucket, key, field, date: day, ...(time !== '' && { time }), label, inDays, ...whom, ...own },
         isMine: person === null || person === me,
         isReminding: inDays <= daysBefore,
       });
@@ -108,12 +111,11 @@ function failingCells(when: ReminderCondition, column: ColumnSpec): NonNullable<
 function readRow(
   { person, when, repeat: usual, reads }: ReminderColumn,
   values: ReadonlyMap<string | undefined, unknown>,
-): Pick<DueItem, 'title' | 'repeat'> & { readonly name: string | undefined; readonly isMet: boolean } {
-  const name = values.get(person);
+): Pick<DueItem, 'title' | 'repeat'> & { readonly names: readonly string[]; readonly isMet: boolean } {
   const repeat = repeatOfRow(usual, values.get(reads.interval?.field));
   const title = reads.title && titleCell([reads.title], { [reads.title.field]: values.get(reads.title.field) });
   return {
-    name: typeof name === 'string' ? name : undefined,
+    names: stringEntries(values.get(person)) ?? [],
     isMet: !when || !reads.condition || meetsCondition(when, reads.condition, values.get(when.field)),
     ...(repeat && { repeat }),
     ...(title !== undefined && { title }),

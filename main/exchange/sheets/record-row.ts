@@ -26,12 +26,14 @@ import {
   importedChoices,
   isExactNumber,
   isForeign,
+  peopleCell,
   type CellWarning,
 } from './columns/declared-cells.ts';
 import { isFormulaError, withDecimals } from './sheet.ts';
 import type { Column } from './table.ts';
 import { timestampsIn, matchesText } from './text-readings.ts';
 import { columnKindNamed, fieldKindOfValue } from '../../shared/fields/kinds.ts';
+import { peopleValue, splitPeople } from '../../shared/fields/kinds/person.ts';
 import { valueOfNode } from '../../shared/fields/record.ts';
 import { t } from '../../shared/messages/sheets.ts';
 import { dateMs, ISO_DATE } from '../../shared/time-of-day.ts';
@@ -229,7 +231,13 @@ function isEquivalent(node: SourceNode | undefined, text: string, cell: Cell | u
 /** Compares choices and people by their current names. */
 function isSameName(node: SourceNode | undefined, stored: string, cell: Cell | undefined, column: Column): boolean {
   const { spec, person } = column;
-  if (person !== undefined) return person(stored) === person(cellToText(cell));
+  if (spec !== undefined && person !== undefined) {
+    const names = JSON.stringify(splitPeople(spec, cellToText(cell)));
+    return (
+      person(stored) === person(cellToText(cell)) ||
+      peopleCell(spec, stored, person) === peopleCell(spec, names, person)
+    );
+  }
   if (spec?.kind === 'choice') return currentChoice(spec, stored) === currentChoice(spec, cellToText(cell));
   if (spec?.kind !== 'choices' || node?.kind !== 'array') return false;
   const listed = choicesCell(spec, stored);
@@ -296,8 +304,9 @@ function isReformatted(text: string, cell: Cell | undefined, { decimalMark }: Co
  * @throws ApiError if `node` is an array or an object and the cell is not JSON.
  */
 function writtenLike(node: SourceNode, cell: Cell | undefined, column: Column): string {
-  if (column.spec?.kind === 'choices' || (column.spec !== undefined && isForeign(cell, column.spec)))
-    return jsonOf(cell, column);
+  const { spec } = column;
+  const isList = spec?.kind === 'choices' || (spec?.kind === 'person' && node.kind === 'array');
+  if (isList || (spec !== undefined && isForeign(cell, spec))) return jsonOf(cell, column);
   if (node.kind === 'number' && typeof cell === 'string')
     return column.storedNumbers?.has(cell) === true ? jsonOf(cell, column) : numberLike(node.value, cell, column);
   if (column.isStrict === true && node.kind !== 'array' && node.kind !== 'object') return jsonOf(cell, column);
@@ -398,6 +407,11 @@ function isCode(cell: Cell | undefined, { kind, spec, isStrict, decimalMark }: C
 
 function valueOf(cell: Cell | undefined, column: Column): Value {
   if (column.spec?.kind === 'choices') return importedChoices(cell, column);
+  if (column.spec?.kind === 'person' && typeof cell === 'string' && !isEmpty(cell)) {
+    const names = splitPeople(column.spec, cell);
+    // A single name is read like any text.
+    if (names[0] !== cell) return peopleValue(names);
+  }
   const value: unknown = JSON.parse(declaredJson(cell, column) ?? 'null');
   const isRead = typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean';
   return isRead ? value : detectedValue(cell, column);

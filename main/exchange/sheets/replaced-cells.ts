@@ -1,7 +1,7 @@
 /** Describes the stored values that a row overwrites, or conflicts with. */
 import type { ReplacedRow } from '../../contract/exchange/sheet-report.ts';
 import { type Cell, cellToText } from '../../shared/fields/cell.ts';
-import { choicesCell } from './columns/declared-cells.ts';
+import { choicesCell, peopleCell } from './columns/declared-cells.ts';
 import { differingColumns, storedCell } from './record-row.ts';
 import type { Column } from './table.ts';
 
@@ -50,6 +50,7 @@ export async function describeCell(
 
 function storedText(record: string, column: Column): string {
   const stored = cellToText(storedCell(record, column));
+  if (column.spec?.kind === 'person') return peopleCell(column.spec, stored);
   return column.spec?.kind === 'choices' ? (choicesCell(column.spec, stored) ?? stored) : stored;
 }
 

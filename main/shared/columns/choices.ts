@@ -29,7 +29,7 @@ export function withCurrentChoices(spec: Pick<ColumnSpec, 'kind' | 'formerChoice
   return spec.formerChoices && hasChoices(spec) ? renamedValue(value, (name) => currentChoice(spec, name)) : value;
 }
 
-/** Renames a choice or a list of choices. Returns the same value if no name changes. */
+/** Renames a choice or a person, or a list of them. Returns the same value if no name changes. */
 export function renamedValue(value: unknown, rename: (name: string) => string): unknown {
   if (!Array.isArray(value)) return typeof value === 'string' ? rename(value) : value;
   const renamed = value.map((entry: unknown) => (typeof entry === 'string' ? rename(entry) : entry));

@@ -56,6 +56,32 @@ export const isGeneralNumber = (name: DeclaredKind | undefined): boolean =>
   name !== undefined && isPlainNumber(name) && declaredKind(name).combination !== 'sum';
 /** Whether the stored value is one that people type and read. */
 export const isTypable = (name: string | undefined): boolean => name !== 'formula' && !hasTrait(name, 'reference');
+/** Whether the kind's columns have the property `multiple`. */
+export const mayBeMultiple = (name: string): boolean =>
+  declaredKind(name).list !== undefined && declaredKind(name).combination !== 'union';
+
+/** Release 0.10 stores any value under `multiple`. */
+export interface ListColumn {
+  readonly kind: string;
+  readonly multiple?: unknown;
+}
+
+/** Whether the column is meant for several values in a cell. */
+export function holdsSeveral({ kind, multiple }: ListColumn): boolean {
+  return mayBeMultiple(kind) ? multiple === true : declaredKind(kind).list !== undefined;
+}
+
+/** The values in a cell. Returns `undefined` if the kind has no lists, or if the cell holds something else. */
+export function splitCell({ kind }: ListColumn, value: unknown): readonly string[] | undefined {
+  const { list } = declaredKind(kind);
+  return list && (isEmptyValue(value) ? [] : list.split(value));
+}
+
+/** The stored form of a cell with these values. */
+export function joinCell<Entry>({ kind }: ListColumn, entries: readonly Entry[]) {
+  const { list } = declaredKind(kind);
+  return list === undefined ? entries : list.join(entries);
+}
 
 /**
  * A `ValueType` whose functions accept any value. A value that does not fit is shown and exported as it is stored.
@@ -90,7 +116,12 @@ export function columnTypeOf(spec: ColumnSpec): ColumnType {
 
 /** The columns by field, for a merge. */
 export function declaredFields(specs: readonly ColumnSpec[]): ReadonlyMap<string, DeclaredField> {
-  return new Map(specs.map((spec) => [spec.field, { spec, combination: declaredKind(spec.kind).combination }]));
+  return new Map(
+    specs.map((spec) => [
+      spec.field,
+      { spec, combination: holdsSeveral(spec) ? 'union' : declaredKind(spec.kind).combination },
+    ]),
+  );
 }
 
 export function isEmptyValue(value: unknown): boolean {

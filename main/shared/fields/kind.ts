@@ -106,6 +106,12 @@ export interface Declared<Value = unknown> {
   readonly traits?: readonly Trait[];
   /** The combination that a merge offers for values that were changed concurrently. */
   readonly combination: Combination;
+  /** Set if a cell can hold several values. Unless `combination` is `union`, the column must also have `multiple`. */
+  readonly list?: {
+    /** The entries of a filled value, or `undefined` if it holds anything else. */
+    split(value: unknown): readonly string[] | undefined;
+    join<Entry>(entries: readonly Entry[]): Entry | readonly Entry[] | string | null;
+  };
   /** `minPx` is the least width in a crowded table, and `controlsPx` the room for a cell's buttons and chips. */
   readonly width?: { readonly minPx?: number; readonly controlsPx?: number };
   /** Set if the kind's numbers have a unit. An amount in a unit that it refuses stays text. */

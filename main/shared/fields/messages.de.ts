@@ -22,11 +22,11 @@ export default {
     choicesLabel: 'Mehrfachauswahl',
     choicesHint: 'Beliebig viele Werte aus einer Liste, etwa Tags.',
     personLabel: 'Person',
-    personHint: 'Jemand aus dem Team.',
+    personHint: 'Eine oder mehrere Personen aus dem Team.',
     linkLabel: 'Link zu Zeile',
     linkHint: 'Ein Link zu einer Zeile einer beliebigen Tabelle. Er bleibt beim Umbenennen erhalten.',
     fileLabel: 'Datei',
-    fileHint: 'Ein Foto, eine Anleitung oder eine andere Datei.',
+    fileHint: 'Fotos, Anleitungen oder andere Dateien.',
     formulaLabel: 'Formel',
     formulaHint: 'Aus anderen Spalten berechnet, wie in einer Tabellenkalkulation.',
 

@@ -20,11 +20,11 @@ export const t = translator('fields', {
   choicesLabel: 'Multiple choice',
   choicesHint: 'Any number of values from a list, such as tags.',
   personLabel: 'Person',
-  personHint: 'Someone in your team.',
+  personHint: 'One or more people in your team.',
   linkLabel: 'Link to row',
   linkHint: 'A link to a row in any table. Links still work if the row is renamed.',
   fileLabel: 'File',
-  fileHint: 'A photo, a manual or another file.',
+  fileHint: 'Photos, manuals or other files.',
   formulaLabel: 'Formula',
   formulaHint: 'Calculated from other columns, as in a spreadsheet.',
 

@@ -5,6 +5,7 @@ import { titleOfRow } from '../meaning/rows.ts';
 import type { ColumnSpec } from '../../contract/data/tables.ts';
 import { formerNames } from '../columns/choices.ts';
 import { titleColumn } from '../columns/roles.ts';
+import { holdsSeveral } from '../fields/column-types.ts';
 import { renamedText, type ComparedText } from './compared-texts.ts';
 import type { CompiledFormula, Evaluation, Folder, FormulaSources, LinkedRecord } from './evaluation.ts';
 import { FormulaError } from './formula-error.ts';
@@ -117,7 +118,8 @@ export class FolderFormulas implements Folder {
 
   currentText(compared: ComparedText, { person }: FormulaSources): string {
     const column = this.#column(compared.path.at(-1) ?? '');
-    if (column?.kind === 'person' && !compared.isSought) return person?.(compared.text) ?? compared.text;
+    if (column?.kind === 'person' && (!compared.isSought || holdsSeveral(column)))
+      return person?.(compared.text) ?? compared.text;
     if (column?.formerChoices === undefined) return compared.text;
     const text = this.#texts.get(compared) ?? renamedText(compared, column, formerNames(column)) ?? compared.text;
     this.#texts.set(compared, text);
@@ -153,11 +155,7 @@ export class FolderFormulas implements Folder {
         const isForeign = value instanceof FormulaError && (value.span !== undefined || value instanceof MissingField);
         return isForeign ? new FormulaError(value.code, value.message) : value;
       };
-    if (column.kind === 'person')
-      return (record, { sources }) => {
-        const value = readDeclared(record, column);
-        return typeof value === 'string' ? (sources.person?.(value) ?? value) : value;
-      };
+    if (column.kind === 'person') return (record, { sources }) => readDeclared(record, column, sources.person);
     if (column.kind !== 'link') return (record) => readDeclared(record, column);
     return (record, evaluation) => {
       const linked = this.follow(name, record, evaluation);

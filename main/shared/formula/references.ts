@@ -1,6 +1,6 @@
 /** Reads a record's fields as the values of a formula. */
 import type { ColumnSpec } from '../../contract/data/tables.ts';
-import { withCurrentChoices } from '../columns/choices.ts';
+import { renamedValue, withCurrentChoices } from '../columns/choices.ts';
 import { baseOf } from '../fields/column-types.ts';
 import { fieldNamed } from '../meaning/columns.ts';
 import { Day } from './day.ts';
@@ -22,9 +22,11 @@ export function storedValue({ values }: FormulaRecord, field: string): unknown {
   return Object.hasOwn(values, field) ? values[field] : undefined;
 }
 
-export function readDeclared(record: FormulaRecord, column: ColumnSpec): Value {
+/** @param person Returns the current name of somebody in a person column. */
+export function readDeclared(record: FormulaRecord, column: ColumnSpec, person?: (name: string) => string): Value {
   const { field, label, kind } = column;
-  const value = fromJson(withCurrentChoices(column, storedValue(record, field)), label);
+  const stored = storedValue(record, field);
+  const value = fromJson(person ? renamedValue(stored, person) : withCurrentChoices(column, stored), label);
   if (baseOf(kind) !== 'date') return value;
   if (value === null) return NO_DATE;
   return withDay(value);

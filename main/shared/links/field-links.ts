@@ -17,6 +17,12 @@ export function linksIn(text: string): readonly FieldLink[] {
   }));
 }
 
+/** Splits a text into its links, as they are written, and the trimmed text between them. */
+export function splitAtLinks(text: string): readonly string[] {
+  const cuts = Array.from(text.matchAll(LINK), ({ 0: link, index }) => [index, index + link.length]).flat();
+  return [0, ...cuts].flatMap((from, at) => text.slice(from, cuts[at]).trim() || []);
+}
+
 export function withTargets(text: string, next: (link: Pick<FieldLink, 'isPicture' | 'target'>) => string): string {
   return text.replace(
     LINK,

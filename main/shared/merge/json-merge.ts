@@ -10,9 +10,10 @@
  *      leaf    descend while every non-deleted sibling has an object
  */
 import type { ColumnSpec } from '../../contract/data/tables.ts';
-import { isPlainNumber } from '../fields/column-types.ts';
+import { isPlainNumber, splitCell } from '../fields/column-types.ts';
 import { addedTwice, decideOrder, itemText, mergeOrder, rowsById } from './array-rows.ts';
 import { bodyFieldOf } from './body-field.ts';
+import { joinedValues, multiValueColumns } from './cell-values.ts';
 import {
   ABSENT,
   cellOf,
@@ -37,7 +38,7 @@ import {
   type Json,
   type JsonObject,
 } from './json-value.ts';
-import { collectArrayEntries, joinedList, joinedOrder, listWithWholeRuns, multiValueColumns } from './list-merge.ts';
+import { collectArrayEntries, joinedList, joinedOrder, listWithWholeRuns } from './list-merge.ts';
 import { movedApart, withOtherNumbers } from './merge-law.ts';
 import { hasContestedNotation, sourceFinderOf, type SourceFinder } from './number-notation.ts';
 import { type Period, withPeriodsAsked } from './periods.ts';
@@ -61,6 +62,7 @@ export interface Fields {
 
 interface Path extends Fields {
   readonly names: readonly string[];
+  readonly multiValue: readonly ColumnSpec[];
   /** The source texts of the base and of each column. */
   readonly sources: { readonly base: SourceFinder; readonly columns: readonly SourceFinder[] };
   /** Every change below this path is left to the user. */
@@ -110,12 +112,15 @@ function walkRecord(input: MergeInput, fields: Fields): Tree {
     base: sourceFinderOf(input.base?.value ?? ''),
     columns: input.columns.map(({ value }) => sourceFinderOf(value)),
   };
-  const root = { ...fields, body: fields.body ?? bodyFieldOf(specsOf(fields.declared)), names: [], sources };
+  const specs = specsOf(fields.declared);
+  const { body = bodyFieldOf(specs), multiValue = multiValueColumns(specs) } = fields;
+  const root = { ...fields, body, multiValue, names: [], sources };
   const tree = walk(root, { base, cells });
   if (base?.is !== 'value') return tree;
   const result = buildJson(tree, (one) => joinedOf(one.verdict) ?? one.wholeRuns ?? one.base ?? ABSENT);
-  const versions = living({ base, cells }).map(entriesOf);
-  const moved = new Set(movedApart({ base: entriesOf(base), versions, result: entriesOf(result) }));
+  const entriesIn = (record: Cell): readonly string[] => [...entriesOf(record), ...soleValuesIn(record, multiValue)];
+  const versions = living({ base, cells }).map(entriesIn);
+  const moved = new Set(movedApart({ base: entriesIn(base), versions, result: entriesIn(result) }));
   return moved.size === 0 ? tree : walk({ ...root, moved }, { base, cells });
 }
 
@@ -180,10 +185,11 @@ function walk(path: Path, versions: Versions): Tree {
     const why = versions.cells.some(({ is }) => is === 'absent') ? 'edited-removed' : 'changed-differently';
     return { is: 'decision', decision: decisionAt(path, 'field', literal, { state: 'choose', why }) };
   }
-  const wholeRuns = verdict.state === 'choose' ? wholeRunsOf(path, versions) : undefined;
+  const column = path.names.length === 1 ? path.multiValue.find(({ field }) => field === path.names[0]) : undefined;
+  const wholeRuns = verdict.state === 'choose' && column === undefined ? wholeRunsOf(versions) : undefined;
   if (wholeRuns !== undefined)
     return { is: 'decision', decision: { ...decisionAt(path, 'field', versions, verdict), wholeRuns } };
-  const own = fieldVerdict(versions, verdict, declaredAt(path));
+  const own = (column && listVerdict(column, versions, verdict)) ?? fieldVerdict(versions, verdict, declaredAt(path));
   const { moved } = path;
   const isAsked =
     path.isAsked === true ||
@@ -202,16 +208,24 @@ function withContestedNotation({ names, sources }: Path, { base, cells }: Versio
   return { base: literal(base, before), cells: cells.map((cell, column) => literal(cell, texts[column])) };
 }
 
-function wholeRunsOf(path: Path, versions: Versions): Cell | undefined {
-  const { names, declared, multiValue = multiValueColumns(specsOf(declared)) } = path;
-  const isColumn = names.length === 1 && multiValue.some(({ field }) => field === names[0]);
+function wholeRunsOf(versions: Versions): Cell | undefined {
   const { base } = versions;
-  if (base === undefined || isColumn) return undefined;
-  const valueOf = (cell: Cell): Json => (cell.is === 'value' ? cell.value : null);
+  if (base === undefined) return undefined;
   // If the base has no array yet, each version's array is one inserted run.
   const values = living(versions).map((cell) => (sameCell(cell, base) ? (valueOf(cell) ?? []) : valueOf(cell)));
   const list = listWithWholeRuns(valueOf(base) ?? [], values);
   return list === undefined ? undefined : cellOf(list);
+}
+
+function valueOf(cell: Cell): Json {
+  return cell.is === 'value' ? cell.value : null;
+}
+
+/** A cell of several values may hold a single one as a string. It is the same entry as in an array. */
+function soleValuesIn(record: Cell, columns: readonly ColumnSpec[]): readonly string[] {
+  const fields = valueOf(record);
+  const values = isObject(fields) ? columns.map(({ field }) => member(fields, field)) : [];
+  return values.filter((value) => typeof value === 'string').map(canonical);
 }
 
 function entriesOf(cell: Cell): readonly string[] {
@@ -220,6 +234,24 @@ function entriesOf(cell: Cell): readonly string[] {
 
 function declaredAt({ names: [field, inner], declared }: Path): DeclaredField | undefined {
   return field === undefined || inner !== undefined ? undefined : declared.get(field);
+}
+
+/** The verdict on a cell of several values; `undefined` if it merges like any other field. */
+function listVerdict(
+  column: ColumnSpec,
+  versions: Versions,
+  verdict: Decision['verdict'],
+): Decision['verdict'] | undefined {
+  const { base, cells } = versions;
+  // Digits in the name of a choice, a person or a file are no stock.
+  if (verdict.state === 'auto') return splitCell(column, valueOf(verdict.take)) && verdict;
+  const joined = base && joinedValues(column, valueOf(base), living(versions).map(valueOf));
+  return base === undefined || joined === undefined ? undefined : partsChanged(base, cells, joined);
+}
+
+function partsChanged(base: Cell, cells: readonly Cell[], joined: Json): Decision['verdict'] {
+  const by = cells.flatMap((cell, index) => (cell.is === 'deleted' || sameCell(cell, base) ? [] : index));
+  return { state: 'auto', rule: 'parts-changed', by, take: cellOf(joined) };
 }
 
 function fieldVerdict(
@@ -242,8 +274,7 @@ function fieldVerdict(
     return text === undefined ? verdict : { ...verdict, joined: cellOf(text) };
   }
   const list = joinedList(base.value, values);
-  const by = [...cells.keys()].filter((index) => cells[index]?.is === 'value' && !sameCell(cells[index], base));
-  return list === undefined ? verdict : { state: 'auto', rule: 'parts-changed', by, take: cellOf(list) };
+  return list === undefined ? verdict : partsChanged(base, cells, list);
 }
 
 /** A date, or a reminder's state. Two people who set the same date do not mean a sum. */

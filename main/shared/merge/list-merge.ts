@@ -1,6 +1,4 @@
 /** Merges JSON arrays entry by entry, as the items of a list in a note are merged. */
-import type { ColumnSpec } from '../../contract/data/tables.ts';
-import { declaredKind } from '../fields/column-types.ts';
 import { canonical, isArray, isObject, member, type Json } from './json-value.ts';
 import { mergeLines, withWholeRuns } from './line-merge.ts';
 import { unlawfulLines } from './merge-law.ts';
@@ -47,14 +45,7 @@ export function unionKeepsRuns(base: Json, lists: readonly (readonly Json[])[]):
   });
 }
 
-/** The columns of several values, without their other properties. */
-export function multiValueColumns(columns: readonly { readonly field: string; readonly kind: string }[]): ColumnSpec[] {
-  return columns
-    .filter(({ kind }) => declaredKind(kind).combination === 'union')
-    .map(({ field }) => ({ field, label: field, kind: 'choices' }));
-}
-
-/** Merges lists of canonical JSON texts. */
+/** Merges lists of texts, such as canonical JSON. */
 export function joinedOrder(
   base: readonly string[],
   lists: readonly (readonly string[])[],

@@ -1,5 +1,6 @@
 /** Declared columns, whose cells may differ from the stored values: results of formulas, titles of links, and people. */
 import type { ColumnSpec } from '../../contract/index.ts';
+import { renamedValue } from '../columns/choices.ts';
 import { columnTypeOf, hasTrait, hasUnit } from '../fields/column-types.ts';
 import type { DecimalMark } from '../merge/amounts.ts';
 import { isRecordId } from '../record-id.ts';
@@ -63,11 +64,14 @@ export function computedTextOf(
 
 function readerOf({ field, kind }: ColumnSpec, cells: CellSources): (row: TableRow) => unknown {
   if (kind === 'formula') return (row) => cells.result(field, row);
-  if (kind !== 'link' && kind !== 'person') return (row) => rowFieldValue(row, field);
+  if (kind === 'person') {
+    const person = (name: string): string => cells.person(name);
+    return (row) => renamedValue(rowFieldValue(row, field), person);
+  }
+  if (kind !== 'link') return (row) => rowFieldValue(row, field);
   return (row) => {
     const value = rowFieldValue(row, field);
     if (typeof value !== 'string') return value;
-    if (kind === 'person') return cells.person(value);
     // A link shows its id if the record is gone.
     const title = isRecordId(value) ? cells.title(value) : null;
     return title === null ? value : title;

@@ -1,6 +1,7 @@
 /** Gives views outside a table the labels of a folder's columns, and their values as the table shows them. */
 import { createContext, onDestroy } from 'svelte';
 import type { ColumnSpec } from '../../../main/contract/index.ts';
+import { declaredKind } from '../../../main/shared/fields/column-types.ts';
 import { bodyFieldOf } from '../../../main/shared/merge/body-field.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { FolderSchema } from './folder-schema.svelte.ts';
@@ -34,13 +35,13 @@ export class FieldLabels {
   label(path: string): string {
     const spec = this.#columnAt(path);
     if (spec === undefined) return this.isBody(path) ? t('pageText') : path;
-    return spec.kind === 'choices' ? spec.label : spec.label + path.slice(spec.field.length);
+    return hasLists(spec) ? spec.label : spec.label + path.slice(spec.field.length);
   }
 
   view(path: string, value: unknown): ValueView {
     const spec = this.#columnAt(path);
     if (spec?.field === path) return valueView(value, spec, this.links);
-    return spec?.kind === 'choices' ? valueView([value], spec, this.links) : valueView(value, undefined, this.links);
+    return spec && hasLists(spec) ? valueView([value], spec, this.links) : valueView(value, undefined, this.links);
   }
 
   /** A record's fields in the order of the table, without deleted columns and formulas. The body comes last. */
@@ -62,6 +63,11 @@ export class FieldLabels {
   #columnAt(path: string): ColumnSpec | undefined {
     return this.schema?.column(path) ?? this.columns.find(({ field }) => path.startsWith(`${field} › `));
   }
+}
+
+/** The positions in such a list have no meaning. */
+function hasLists({ kind }: ColumnSpec): boolean {
+  return declaredKind(kind).list !== undefined;
 }
 
 const [getFieldLabels, setFieldLabels] = createContext<FieldLabels>();

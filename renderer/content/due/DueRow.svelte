@@ -31,7 +31,11 @@
   <a href={hrefOf({ screen: 'keys', bucket: item.bucket, key: item.key })}>
     <strong>{title}</strong>
     <p>
-      {[names.column, keyLocationText(item), ...(item.person === null ? [] : [visible(item.person)])].join(' · ')}
+      {[
+        names.column,
+        keyLocationText(item),
+        ...(item.person === null ? [] : [visible(item.people?.join(', ') ?? item.person)]),
+      ].join(' · ')}
       {#if item.repeat !== undefined}
         <span class="repeat"><Repeat aria-hidden="true" />{t(item.repeat.unit, { count: item.repeat.every })}</span>
       {/if}

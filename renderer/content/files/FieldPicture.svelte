@@ -24,10 +24,16 @@
   };
 </script>
 
-{#if found.length > 0}<div class="small-print" data-testid="field-picture" {@attach shown}></div>{/if}
+{#if found.length > 0}
+  <div class={['small-print', { several: found.length > 1 }]} data-testid="field-picture" {@attach shown}></div>
+{/if}
 
 <style>
   div {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: start;
+    gap: var(--space-2);
     margin-top: var(--space-2);
   }
   div :global(img) {
@@ -36,5 +42,9 @@
     max-height: 14rem;
     border-radius: var(--radius-m);
     object-fit: contain;
+  }
+  .several :global(img) {
+    max-width: min(100%, 8rem);
+    max-height: 6rem;
   }
 </style>

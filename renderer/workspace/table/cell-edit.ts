@@ -1,6 +1,6 @@
 /** Converts between a field and the text in a cell editor. */
 import type { ColumnSpec } from '../../../main/contract/index.ts';
-import { columnTypeOf, isNumeric, baseOf } from '../../../main/shared/fields/column-types.ts';
+import { columnTypeOf, declaredKind, isNumeric, baseOf } from '../../../main/shared/fields/column-types.ts';
 import type { Notation } from '../../../main/shared/fields/kind.ts';
 import { kindNamed } from '../../../main/shared/fields/kinds.ts';
 import { systemNotation } from '../../../main/shared/fields/notation.ts';
@@ -46,10 +46,11 @@ export function editorText(field: RecordField | undefined, ofColumn?: CellKind, 
   return isNumeric(ofColumn.kind) ? columnTypeOf(ofColumn).toInput(Number(written), notation, written) : written;
 }
 
-/** Whether a cell can edit the field. Other arrays than choices, objects and multi-line text need the record's form. */
+/** Whether a cell can edit the field. Other arrays than choices and people, objects and multi-line text need the record's form. */
 export function fitsCell(field: RecordField | undefined, ofColumn?: CellKind): boolean {
   if (typeof ofColumn === 'object' && columnTypeOf(ofColumn).control === 'none') return false;
-  if (typeof ofColumn === 'object' && ofColumn.kind === 'choices' && Array.isArray(valueOfField(field))) return true;
+  const isList = typeof ofColumn === 'object' && declaredKind(ofColumn.kind).list !== undefined;
+  if (isList && Array.isArray(valueOfField(field))) return true;
   return field === undefined || (field.kind !== 'json' && !/[\r\n]/.test(field.text));
 }
 

@@ -1,5 +1,5 @@
 /** The widths and the order of a grid's columns. */
-import { declaredKind } from '../../../main/shared/fields/column-types.ts';
+import { declaredKind, holdsSeveral, mayBeMultiple } from '../../../main/shared/fields/column-types.ts';
 import {
   observeField,
   KIND_SAMPLE_ROWS,
@@ -43,6 +43,8 @@ const NAME_MIN_PX = 200;
 const MARKED_NAME_PX = 180;
 /** The icon and padding of a conflict's mark beside a name. */
 const MARK_CHARACTERS = 4;
+/** Each of several people or files has an icon. The least width leaves room for those that are added later. */
+const MULTIPLE = { iconsPx: 48, minPx: 280 };
 
 /** Appends a column for each new field in `rows`. Returns the same array if there is none. */
 export function withNewColumns(
@@ -89,7 +91,9 @@ export function fittingWidth(column: Measured, rows: readonly TableRow[]): numbe
 function cellsWidth({ name, textOf, spec }: Measured, rows: readonly TableRow[]): number {
   const mark = name === NAME_COLUMN ? charactersIn(t('conflict')) + MARK_CHARACTERS : 0;
   const cells = rows.reduce((most, row) => Math.max(most, charactersIn(textOf(row)) + (row.inConflict ? mark : 0)), 0);
-  return cells * CHARACTER_PX + PADDING_PX + (declaredKind(spec?.kind).width?.controlsPx ?? 0);
+  const widthPx = cells * CHARACTER_PX + PADDING_PX + (declaredKind(spec?.kind).width?.controlsPx ?? 0);
+  const isMultiple = spec !== undefined && mayBeMultiple(spec.kind) && holdsSeveral(spec);
+  return isMultiple ? Math.max(MULTIPLE.minPx, widthPx + MULTIPLE.iconsPx) : widthPx;
 }
 
 export function initialWidth(column: Measured, rows: readonly TableRow[]): number {

@@ -1,5 +1,6 @@
 /** The table of all operations. */
 import { CATCH_UP } from './catching-up.ts';
+import { ADD_TO_CELL } from './cell-values.ts';
 import { COLLISION_OPERATIONS } from './collisions.ts';
 import { DEVICE_OPERATIONS } from './devices.ts';
 import { DISPUTE_OPERATIONS } from './disputes.ts';
@@ -22,6 +23,7 @@ export const ALL_OPERATIONS: Readonly<Record<string, Operation>> = {
   ...ROUND_TRIP_OPERATIONS,
   ...STOPPING_OPERATIONS,
   ...TABLE_OPERATIONS,
+  'add-to-cell': ADD_TO_CELL,
   'catch-up': CATCH_UP,
   'limit-copies': LIMIT_COPIES,
   'patch-by-label': LABELLED_PATCH,

@@ -77,6 +77,11 @@ export const DEFECTS: Readonly<Record<string, Defect>> = {
     `${NOTE}; 5 ada edit t4; 6 ben separate; 7 ben take-back t4; 8 ben delete t4; 9 ada edit t4`,
     writes((text, { name }) => (name === 'ben' ? text.replace('slot 5', 'slot 5 w5') : text)),
   ],
+  'a cell holds a file twice': [
+    'cells',
+    '4 ada create shop/N4.json; 5 ada add-to-cell t4 photos',
+    writes((text) => text.replace('![w5](w5.png)', '$& $&')),
+  ],
   'a draft outlives its edit': ['gone', `${NOTE}; 5 ada edit t4 3`, writes((text) => text.replace('w5', 'w5 d5-2'))],
   'a replaced line stays': [
     'gone',

@@ -20,6 +20,8 @@ export const EXAMPLES: Readonly<Record<string, string>> = {
     '4 ada create shop/N4.md; 5 ada edit t4; 6 ada create shop/N6.json; 7 ada edit t6; 12 ada edit t4; 13 ben separate; 14 ben take-back t4; 15 ben take-back t6; 16 ada move-bucket shop/ yard/',
   'a reply made apart reopens a thread that was resolved after a move':
     '4 ada create shop/N4.md; 5 ada comment t4; 6 ben separate; 7 ada heal; 8 ben separate; 9 ben reply 5; 10 ada move t4 shop/A.md; 11 ada resolve-thread 5; 12 ada heal; 13 cleo delete-comment 5; 14 cleo resolve-thread 9',
+  'additions to an empty cell and to a filled one all stay, also after a move':
+    '4 ada create shop/N4.json; 5 ada add-to-cell t4 crew; 6 ben separate; 7 ada add-to-cell t4 crew; 8 ada add-to-cell t4 photos; 9 ben add-to-cell t4 crew; 10 ben add-to-cell t4 photos; 11 ada move t4 yard/A.json',
   'a taking applies to a stocktaking of the moved row':
     '4 ada create shop/N4.json; 5 ben separate; 6 ada move t4 shop/A.json; 7 ada stocktake t4; 8 ben take t4',
   'the undo of a filled column finds a moved row, and keeps its edit':

@@ -9,6 +9,7 @@ import { readHistory } from '../../../main/shared/reads.ts';
 import type { Device } from '../../members/virtual-team.ts';
 import { demand } from '../checkers/violation.ts';
 import { wrongAccess } from './access.ts';
+import { wrongCells } from './cell-values.ts';
 import { unerasedComments, wrongInboxes, wrongThreads } from './comments.ts';
 import { contentOf, draftIn, kindOf, linksIn, overlaps, thingIn } from './content.ts';
 import { disputedExpiries } from './expiry.ts';
@@ -213,6 +214,7 @@ export const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | 
       }
   },
 
+  cells: wrongCells,
   labels: wrongLabels,
   files: damagedFiles,
   expiry: disputedExpiries,

@@ -1,7 +1,8 @@
-/** Splits a value into the *units* that a merge takes whole: lines, also those of a field, fields, and list items. */
+/** Splits a value into the *units* that a merge takes whole: lines, also of a field, fields, list items and files. */
 import { isUtf8 } from 'node:buffer';
 import { hashOfValue } from '../../../base/formats/values.ts';
 import { type Content, hashOfParts } from '../../../base/formats/versions.ts';
+import { splitCell } from '../../../shared/fields/column-types.ts';
 import { withoutTargets } from '../../../shared/links/rewrites.ts';
 import { canonical, isArray, isObject, type Json, member, parseLossless } from '../../../shared/merge/json-value.ts';
 import { MEANINGFUL, withoutMark } from '../../../shared/merge/merge-law.ts';
@@ -60,6 +61,9 @@ function linesOf(text: string, path: string): readonly string[] {
   return lines.flatMap((line, at) => {
     const [place, content] = [placeUnder(outline[at]?.parent ?? -1), normalizeLineContent(line)];
     if (!MEANINGFUL.test(content)) return isBlankLine(line) ? [] : FILLER + path + content.trim();
+    // The files of a cell share a line, and merge one by one.
+    const links = path === '' ? undefined : splitCell({ kind: 'file' }, line);
+    if (links !== undefined) return links.map((link) => `${place}\n${link}`);
     const unit = `${place}\n${content}`;
     return isTicked(line) ? [unit, `${unit}\nticked`] : unit;
   });

@@ -8,6 +8,7 @@ import { columnTypeOf, declaredKind, baseOf } from '../../../shared/fields/colum
 import { signIn } from '../../../shared/fields/currencies.ts';
 import type { ColumnKindName } from '../../../shared/fields/kinds.ts';
 import { splitChoices, stringsIn } from '../../../shared/fields/kinds/choice.ts';
+import { peopleText } from '../../../shared/fields/kinds/person.ts';
 import { t as fieldText } from '../../../shared/fields/messages.ts';
 import { PLAIN_NOTATION } from '../../../shared/fields/notation.ts';
 import { inferDayOrder, splitTime } from '../../../shared/fields/spellings.ts';
@@ -122,6 +123,11 @@ export function importedChoices(cell: Cell | undefined, column: ReadColumn): rea
   const json = declaredJson(cell, column);
   if (json !== undefined) return stringsIn(json) ?? [String(JSON.parse(json))];
   return column.spec === undefined ? [] : currentCellChoices(column.spec, cell);
+}
+
+/** The cell for a stored name, or for the JSON of several. @param person Returns a person's current name. */
+export function peopleCell(spec: ColumnSpec, stored: string, person: (name: string) => string = String): string {
+  return peopleText(spec, [...new Set((stringsIn(stored) ?? [stored]).map((name) => person(name)))]);
 }
 
 /** The cell for an array of choices, or `undefined` if the JSON is anything else. */

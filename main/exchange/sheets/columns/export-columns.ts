@@ -8,7 +8,7 @@ import { dateKind } from '../../../shared/fields/kinds/date.ts';
 import { isRecordId } from '../../../shared/record-id.ts';
 import { isStoredName } from '../key-cells.ts';
 import type { ExportFormat } from '../sheet.ts';
-import { choicesCell } from './declared-cells.ts';
+import { choicesCell, peopleCell } from './declared-cells.ts';
 
 export class ExportColumns {
   /** The declared columns that are exported. */
@@ -59,7 +59,7 @@ export class ExportColumns {
         // A link that may not be followed keeps its id, because an import of an empty cell would remove it.
         if (kind === 'link') return sources.unlessForbidden(() => this.#linkCell(cell)) ?? cell;
         if (kind === 'choice') return currentChoice(column, cell);
-        if (kind === 'person') return sources.person(cell);
+        if (kind === 'person') return peopleCell(column, cell, (name) => sources.person(name));
         if (baseOf(kind) === 'date' && dateKind.recognizes(cell)) return new CalendarDate(cell);
         return kind === 'choices' ? (choicesCell(column, cell) ?? cell) : cell;
       }),

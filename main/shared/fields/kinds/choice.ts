@@ -35,6 +35,7 @@ export const declaredChoices: Declared<readonly string[]> = {
   base: 'text',
   width: { controlsPx: 32 },
   combination: 'union',
+  list: { split: (value) => (Array.isArray(value) ? stringEntries(value) : undefined), join: (choices) => choices },
   converter: (spec) => (text) => (spec.choices?.includes(text) === true ? [text] : [...new Set(splitItems(text))]),
   type(spec) {
     const { current, placeOf } = choicesOf(spec);
@@ -147,12 +148,17 @@ export function listEntries(spec: ColumnSpec, input: string): readonly string[] 
   return found;
 }
 
+/** The entries of a string or of an array of strings. Returns `undefined` for any other value. */
+export function stringEntries(value: unknown): readonly string[] | undefined {
+  if (typeof value === 'string') return [value];
+  return Array.isArray(value) && value.every((one) => typeof one === 'string') ? value : undefined;
+}
+
 /** Returns `undefined` unless the text is a JSON array of strings. */
 export function stringsIn(text: string): readonly string[] | undefined {
   if (!text.startsWith('[')) return undefined;
   try {
-    const value: unknown = JSON.parse(text);
-    return Array.isArray(value) && value.every((one) => typeof one === 'string') ? value : undefined;
+    return stringEntries(JSON.parse(text));
   } catch {
     return undefined;
   }

@@ -1,5 +1,8 @@
-/** A string with a Markdown link, `[name](target)`, so that moves and backlinks treat it like any link in a field. */
-import { linksIn, type FieldLink } from '../../links/field-links.ts';
+/**
+ * A string with a Markdown link, `[name](target)`, so that moves and backlinks treat it like any link in a field.
+ * Several links share the string: release 0.10 finds no link in an array, and would delete its files as unused.
+ */
+import { linksIn, splitAtLinks, type FieldLink } from '../../links/field-links.ts';
 import { percentDecode } from '../../links/targets.ts';
 import { plainFileName } from '../../meaning/rows.ts';
 import type { Declared } from '../kind.ts';
@@ -10,13 +13,22 @@ export const declaredFile: Declared<string> = {
   base: 'text',
   traits: ['reference'],
   combination: 'none',
+  list: {
+    split(value) {
+      const entries = typeof value === 'string' ? splitAtLinks(value) : undefined;
+      return entries?.every((entry) => linksIn(entry).length > 0) === true ? entries : undefined;
+    },
+    join: (links) => links.join(' ') || null,
+  },
   converter: () => () => undefined,
-  type: () => ({
+  type: ({ multiple }) => ({
     fits: (value): value is string => typeof value === 'string' && linksIn(value).length > 0,
     misfit: () => t('notFile'),
     format: (text) => linksIn(text).map(linkedFileName).join(', '),
     parse: (input) => (linksIn(input).length > 0 ? JSON.stringify(input) : undefined),
     toInput: (text) => text,
+    // The saved filters of other columns name all files of a cell at once.
+    ...(multiple === true && { filterValues: (text) => [...new Set(linksIn(text).map(linkedFileName))] }),
     // The target must survive an export and an import.
     toCell: (text) => text,
     control: 'picker',

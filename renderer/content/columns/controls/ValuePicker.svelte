@@ -5,7 +5,7 @@
 
 <script lang="ts">
   /**
-   * The editor of a choice, several choices, a person, a link or a file, in a popover below `anchor`. It calls `onPick`
+   * The editor of choices, people, a link or files, in a popover below `anchor`. It calls `onPick`
    * or `onPickLater` at most once, and then always `onClose`. The caller restores the focus.
    *
    * A key that ends the input closes the picker before the next key arrives, so no typing is lost or misplaced.
@@ -14,7 +14,8 @@
   import { onDestroy, tick, untrack } from 'svelte';
   import { SvelteMap } from 'svelte/reactivity';
   import type { ColumnSpec } from '../../../../main/contract/index.ts';
-  import { currentChoice, withCurrentChoices } from '../../../../main/shared/columns/choices.ts';
+  import { currentChoice, renamedValue, withCurrentChoices } from '../../../../main/shared/columns/choices.ts';
+  import { joinCell } from '../../../../main/shared/fields/column-types.ts';
   import { visible } from '../../../../main/shared/visible.ts';
   import { displayMessageOf } from '../../../client/client.ts';
   import { getApp } from '../../../context/app.svelte.ts';
@@ -27,11 +28,20 @@
   import { valueView } from '../values/value-view.ts';
   import Value from '../values/Value.svelte';
   import { addChoice } from './new-choice.ts';
+  import { fileEntries } from './cell-files.ts';
   import FileChooser from './FileChooser.svelte';
   import type { LinkedRow } from './linked-row.ts';
   import { t } from './messages.ts';
   import OptionList from './OptionList.svelte';
-  import { entriesOf, optionsAmong, peopleAmong, applyChoiceTicks, type Commit, type Option } from './options.ts';
+  import {
+    entriesOf,
+    optionsAmong,
+    peopleAmong,
+    applyChoiceTicks,
+    takesSeveral,
+    type Commit,
+    type Option,
+  } from './options.ts';
   import RecordOptions from './RecordOptions.svelte';
   import { rowForNew, rowForTyped } from './typed-link.ts';
   import { currentPerson, ownPerson } from '../../../client/people.ts';
@@ -57,7 +67,7 @@
     onClose: (event?: KeyboardEvent) => void;
     /** Opens the closed picker again, because its text could not be linked. Returns false if the field is gone or busy. */
     onReopen: () => boolean;
-    /** In a table, Tab always leaves the picker, and so does Enter after a typed choice. */
+    /** In a table, Tab leaves any picker but a list of files, and so does Enter after a typed choice. */
     isCell?: boolean;
     /** For the `aria-controls` of the element that opened the picker. */
     id?: string;
@@ -82,21 +92,21 @@
   const app = getApp();
   let text = $state(returnedText ?? untrack(() => typed));
   let refusedText = $state(returnedText);
+  let isUploading = $state(false);
   let isEnded = false;
   onDestroy(() => (isEnded = true));
 
   const column = $derived(schema.column(spec.field) ?? spec);
   const value = $derived(
-    spec.kind === 'person' && typeof storedValue === 'string'
-      ? currentPerson(storedValue)
-      : withCurrentChoices(column, storedValue),
+    spec.kind === 'person' ? renamedValue(storedValue, currentPerson) : withCurrentChoices(column, storedValue),
   );
-  const isMultiple = $derived(spec.kind === 'choices');
+  const isMultiple = $derived(takesSeveral(spec, value));
+  const entries = $derived(spec.kind === 'file' && typeof value === 'string' ? fileEntries(value) : entriesOf(value));
   const ticks = new SvelteMap<string, boolean>();
-  const chosen = $derived(applyChoiceTicks(value, ticks));
+  const chosen = $derived(applyChoiceTicks(entries, ticks));
   const self = $derived(ownPerson());
   const options = $derived.by(() => {
-    const stored = entriesOf(value).filter((entry) => typeof entry === 'string');
+    const stored = [...entries, ...ticks.keys()].filter((entry) => typeof entry === 'string');
     if (spec.kind !== 'person')
       return optionsAmong([...(column.choices ?? []), ...stored], currentChoice(column, text.trim()));
     return peopleAmong(
@@ -118,8 +128,18 @@
 
   /** Every way out keeps the ticks, as in any list of checkboxes. */
   function finish(event?: KeyboardEvent): void {
-    const isChanged = JSON.stringify(chosen) !== JSON.stringify(entriesOf(value));
-    end(isChanged ? { written: chosen.length === 0 ? undefined : JSON.stringify(chosen) } : undefined, event);
+    // Props must not be read after the picker has closed.
+    if (isEnded) return;
+    const isChanged = JSON.stringify(chosen) !== JSON.stringify(entries);
+    const written = chosen.length === 0 ? undefined : JSON.stringify(joinCell(spec, chosen));
+    end(isChanged ? { written } : undefined, event);
+  }
+
+  function addFile(link: string): boolean {
+    if (isEnded) return false;
+    if (!isMultiple) return end({ written: JSON.stringify(link) });
+    ticks.set(link, true);
+    return true;
   }
 
   function choose({ value: choice, isNew }: Option, event?: KeyboardEvent): void {
@@ -189,7 +209,9 @@
   /** The popover is at the end of the page, so the browser's next tab stop would be far from the anchor. */
   function leaveByTab(event: KeyboardEvent & { readonly currentTarget: HTMLElement }): void {
     const stops = [...event.currentTarget.querySelectorAll('input:not([hidden]), button')];
-    if (event.key === 'Tab' && (isCell || event.target === stops.at(event.shiftKey ? 0 : -1))) finish(event);
+    const hasFileList = spec.kind === 'file' && isMultiple;
+    if (event.key === 'Tab' && ((isCell && !hasFileList) || event.target === stops.at(event.shiftKey ? 0 : -1)))
+      finish(event);
   }
 
   function report(error: unknown): void {
@@ -216,7 +238,15 @@
       onCloseAutoFocus={(event) => event.preventDefault()}
     >
       {#if spec.kind === 'file'}
-        <FileChooser record={{ bucket, key }} onStored={(written) => end({ written })} />
+        <FileChooser
+          record={{ bucket, key }}
+          entries={chosen.filter((entry) => typeof entry === 'string')}
+          {isMultiple}
+          bind:isUploading
+          onStored={addFile}
+          onDone={() => finish()}
+          onRemove={(entry) => ticks.set(entry, false)}
+        />
       {:else if spec.kind === 'link'}
         {const { folder } = $derived(spec)}
         {const linked = $derived(typeof value === 'string' ? links.get(value) : null)}
@@ -260,7 +290,9 @@
               {t('clear')}
             </Button>
           {/if}
-          {#if isMultiple}<Button data-testid="picker-done" onclick={() => finish()}>{t('done')}</Button>{/if}
+          {#if isMultiple}
+            <Button data-testid="picker-done" busy={isUploading} onclick={() => finish()}>{t('done')}</Button>
+          {/if}
         </footer>
       {/if}
     </Popover.Content>

@@ -28,7 +28,12 @@ export default {
     chooseDay: 'Datum auswählen',
     chooseFile: 'Datei auswählen…',
     dropFile: 'Oder eine Datei hier ablegen oder einfügen.',
-    oneFile: 'Dieses Feld kann nur eine Datei enthalten. Sie haben { $count } ausgewählt.',
+    replaceFile: 'Datei ersetzen…',
+    addFiles: 'Dateien hinzufügen…',
+    dropFiles: 'Oder Dateien hier ablegen oder einfügen.',
+    removeFile: '{ $name } entfernen',
+    oneFile:
+      'Diese Spalte enthält eine Datei pro Zeile. Um { $count } hinzuzufügen, bearbeiten Sie die Spalte und erlauben Sie mehrere Dateien.',
     attaching: '{ $name } wird hinzugefügt…',
   },
 } satisfies Translation<typeof t>;

@@ -27,6 +27,10 @@ export const t = translator('columnControls', {
   chooseDay: 'Choose date',
   chooseFile: 'Choose file…',
   dropFile: 'Or drop or paste a file here.',
-  oneFile: 'This field holds only one file. You selected { $count }.',
+  replaceFile: 'Replace file…',
+  addFiles: 'Add files…',
+  dropFiles: 'Or drop or paste files here.',
+  removeFile: 'Remove { $name }',
+  oneFile: 'This column holds one file per row. To add { $count }, edit the column and allow multiple files.',
   attaching: 'Adding { $name }…',
 });

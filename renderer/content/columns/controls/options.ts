@@ -1,9 +1,10 @@
 /** Builds the options that a picker offers for the typed text. */
-import type { Api } from '../../../../main/contract/index.ts';
+import type { Api, ColumnSpec } from '../../../../main/contract/index.ts';
 import { titleColumn } from '../../../../main/shared/columns/roles.ts';
 import { toTableRow } from '../../../../main/shared/table/rows.ts';
 import { foldedTitle, RowTitles, shownTitle, titleCell } from '../../../../main/shared/meaning/rows.ts';
 import { languageOf } from '../../../../main/shared/content-type.ts';
+import { holdsSeveral, splitCell } from '../../../../main/shared/fields/column-types.ts';
 import { withoutControls } from '../../../../main/shared/fields/text-field.ts';
 import { toSearchQuery } from '../../../../main/shared/search-query.ts';
 import { namesakeDetail } from '../namesakes.ts';
@@ -145,6 +146,11 @@ export function withNewRow(records: readonly Option[], typed: string): readonly 
 export function entriesOf(value: unknown): readonly unknown[] {
   if (Array.isArray(value)) return value;
   return value === undefined || value === null || value === '' ? [] : [value];
+}
+
+/** Whether a pick joins the cell's values. A cell that has several does so without `multiple` too, and loses none. */
+export function takesSeveral(spec: ColumnSpec, value: unknown): boolean {
+  return holdsSeveral(spec) || (splitCell(spec, value) ?? []).length > 1;
 }
 
 /** Applies the user's ticks to the stored value, which a teammate may have changed since the picker opened. */

@@ -23,6 +23,10 @@
   <LinkValue title={view.text} />
 {:else if view.shape === 'person'}
   <PersonValue name={view.text} />
+{:else if view.shape === 'people'}
+  {#each view.names as name, at (at)}
+    <span class="person"><PersonValue {name} /></span>
+  {/each}
 {:else if view.shape === 'tick'}
   <TickValue isTicked={view.isTicked} /><span class="word">{view.text}</span>
 {:else if view.shape === 'files'}
@@ -36,6 +40,22 @@
 <style>
   .word {
     margin-left: var(--space-1);
+  }
+  .person {
+    display: inline-block;
+    max-width: 100%;
+  }
+  .person:not(:last-child) {
+    margin-right: var(--space-2);
+  }
+  /* Paper has no avatars between the names. */
+  @media print {
+    .person:not(:last-child) {
+      margin-right: 0.25em;
+      &::after {
+        content: ',';
+      }
+    }
   }
   .loading {
     color: var(--text-muted);

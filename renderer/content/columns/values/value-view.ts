@@ -1,6 +1,6 @@
 /** Decides how a column's value is shown. It runs for every visible cell while a table scrolls. */
 import type { ColumnSpec, KeyName } from '../../../../main/contract/index.ts';
-import { choiceColour, withCurrentChoices } from '../../../../main/shared/columns/choices.ts';
+import { choiceColour, renamedValue, withCurrentChoices } from '../../../../main/shared/columns/choices.ts';
 import { isEmptyValue, columnTypeOf, baseOf } from '../../../../main/shared/fields/column-types.ts';
 import { formatValue } from '../../../../main/shared/fields/kinds.ts';
 import { FormulaError } from '../../../../main/shared/formula/formula-error.ts';
@@ -17,6 +17,7 @@ export type ValueView = { readonly text: string } & (
   | { readonly shape: 'marked'; readonly reason: string }
   | { readonly shape: 'tick'; readonly isTicked: boolean }
   | { readonly shape: 'chips'; readonly chips: readonly Chip[] }
+  | { readonly shape: 'people'; readonly names: readonly string[] }
   | { readonly shape: 'link'; readonly record: KeyName }
   | { readonly shape: 'files'; readonly files: readonly FieldLink[] }
 );
@@ -47,8 +48,12 @@ export function valueView(value: unknown, spec: ColumnSpec | undefined, links: L
   switch (spec.kind) {
     case 'count':
       return { shape: 'count', text };
-    case 'person':
-      return { shape: 'person', text: currentPerson(text) };
+    case 'person': {
+      const names = type.filterValues(renamedValue(value, currentPerson));
+      return names.length > 1
+        ? { shape: 'people', text: names.join(', '), names }
+        : { shape: 'person', text: names.join() };
+    }
     case 'choice':
     case 'choices':
       return { shape: 'chips', text, chips: type.filterValues(value).map((choice) => chipOf(spec, choice)) };

@@ -1,5 +1,5 @@
 /** Computes the result of "Keep both". */
-import { isEmptyValue } from '../../../../main/shared/fields/column-types.ts';
+import { isEmptyValue, joinCell, splitCell } from '../../../../main/shared/fields/column-types.ts';
 import { fieldKindOfValue } from '../../../../main/shared/fields/kinds.ts';
 import {
   cellKey,
@@ -43,14 +43,17 @@ function bothValues(decision: Decision, changed: readonly Json[]): Cell | undefi
     values.every((value) => (declared?.combination ?? fieldKindOfValue(value).combination?.(value)) === combination);
   if (values.length < 2) return undefined;
   if (values.every(isString) && allows('join')) return joined ?? bothTexts(decision, values);
+  if (declared?.combination === 'union') {
+    const lists = values.map((value) => splitCell(declared.spec, value)).filter((list) => list !== undefined);
+    return lists.length < values.length ? undefined : (joined ?? cellOf(joinCell(declared.spec, unionOf(lists))));
+  }
   return values.every(isArray) && allows('union') ? (joined ?? bothLists(decision, values)) : undefined;
 }
 
 /** Outside a column of several values, a union must not split a run or hide the spelling of a number. */
-function bothLists({ base, declared }: Decision, lists: readonly (readonly Json[])[]): Cell | undefined {
+function bothLists({ base }: Decision, lists: readonly (readonly Json[])[]): Cell | undefined {
   const before = base?.is === 'value' ? base : undefined;
-  const isSafe =
-    declared?.combination === 'union' || (before?.isLiteral !== true && unionKeepsRuns(before?.value ?? [], lists));
+  const isSafe = before?.isLiteral !== true && unionKeepsRuns(before?.value ?? [], lists);
   return isSafe ? cellOf(unionOf(lists)) : undefined;
 }
 

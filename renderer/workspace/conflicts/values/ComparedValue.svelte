@@ -52,7 +52,7 @@
           {visibleText(part.text)}
         {/if}
       {/each}
-    {:else if isChanged && marksWhole && view.shape !== 'chips' && view.shape !== 'person'}
+    {:else if isChanged && marksWhole && !['chips', 'person', 'people'].includes(view.shape)}
       <ins class="whole"><Value view={short} /></ins>
     {:else}
       <Value view={short} />

@@ -64,6 +64,7 @@ export default {
     bodyLabel: 'Seitentext',
     bodyNotDeclared: 'Die Spalte „Seitentext“ konnte nicht hinzugefügt werden. { $reason }',
     noValue: 'Leer',
+    fileCount: '{ $count } Dateien',
     fileGone: '{ $name } wurde gelöscht oder noch nicht mit diesem Gerät synchronisiert.',
     takeOne: '{ $name } um 1 verringern',
     addOne: '{ $name } um 1 erhöhen',

@@ -61,6 +61,7 @@ export const t = translator('formViews', {
   bodyLabel: 'Page text',
   bodyNotDeclared: 'Couldn’t add the “Page text” column. { $reason }',
   noValue: 'Empty',
+  fileCount: '{ $count } files',
   fileGone: '{ $name } was deleted or hasn’t synced to this device yet.',
   takeOne: 'Decrease { $name } by 1',
   addOne: 'Increase { $name } by 1',

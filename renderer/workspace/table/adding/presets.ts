@@ -40,6 +40,8 @@ function onlyValue(filter: ColumnFilter, column: Column, rows: readonly TableRow
   const [text = '', other] = filter.values;
   if (text === '' || other !== undefined) return undefined;
   const { name, spec, type } = column;
+  // A name may contain a comma.
+  if (spec?.kind === 'person') return JSON.stringify(text);
   if (spec !== undefined && !hasTrait(spec.kind, 'reference'))
     return cellJson(text, spec, { notation: PLAIN_NOTATION });
   // The filter holds a displayed text, such as a title. The matching rows hold the stored value.

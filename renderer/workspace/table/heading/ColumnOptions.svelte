@@ -2,6 +2,7 @@
   /** The options of the kind that a column's dialog has chosen. */
   import type { ColumnSpec } from '../../../../main/contract/index.ts';
   import { hasChoices } from '../../../../main/shared/columns/choices.ts';
+  import { mayBeMultiple } from '../../../../main/shared/fields/column-types.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import AutoValueField from '../../../content/columns/defaults/AutoValueField.svelte';
   import DoneFields from '../../../content/columns/defaults/DoneFields.svelte';
@@ -48,6 +49,11 @@
   {#if draft.valueChoices.length > CHOICES_PROPOSED_MAX}
     <p class="small-print">{t('tooManyValues', { count: draft.valueChoices.length, max: CHOICES_PROPOSED_MAX })}</p>
   {/if}
+{:else if mayBeMultiple(draft.kind)}
+  <label class="multiple inline-s form-label">
+    <input type="checkbox" bind:checked={draft.multiple} data-testid="column-multiple" />
+    {t(draft.kind === 'file' ? 'multipleFiles' : 'multiplePeople')}
+  </label>
 {:else if draft.kind === 'link'}
   <SelectField label={t('linkedFolder')} bind:value={draft.folder} data-testid="column-folder">
     {#each withValue(app.buckets ?? [], draft.folder) as folder (folder)}
@@ -87,6 +93,14 @@
 {/if}
 
 <style>
+  .multiple {
+    min-height: 1.5rem;
+    width: fit-content;
+  }
+  .multiple input {
+    width: 1rem;
+    height: 1rem;
+  }
   .numbers {
     grid-template-columns: repeat(auto-fill, minmax(11rem, 1fr));
   }

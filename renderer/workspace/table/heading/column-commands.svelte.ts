@@ -29,6 +29,7 @@ const EDITABLE = [
   'decimals',
   'currency',
   'choices',
+  'multiple',
   'folder',
   'formula',
   'reminder',

@@ -2,7 +2,7 @@
 import type { AutoValue, ChoiceRename, ColumnSpec, DeclaredKind, Reminder } from '../../../../main/contract/index.ts';
 import { fittingValue } from '../../../../main/shared/columns/auto-values.ts';
 import { choiceColour, hasChoices, ownerOfName, withCurrentChoices } from '../../../../main/shared/columns/choices.ts';
-import { mayBeNumeric } from '../../../../main/shared/fields/column-types.ts';
+import { holdsSeveral, mayBeMultiple, mayBeNumeric } from '../../../../main/shared/fields/column-types.ts';
 import { visible } from '../../../../main/shared/visible.ts';
 import { rowFieldValue, type TableRow } from '../../../../main/shared/table/rows.ts';
 import { localCurrency } from '../../../ui/format/local-currency.ts';
@@ -45,6 +45,8 @@ export class ColumnDraft {
   typedChoice = $state('');
   /** `undefined` until the column has choices of its own. */
   #choices = $state.raw<readonly DraftChoice[] | undefined>();
+  /** The user's setting for each kind. */
+  #multiple = $state.raw<Partial<Record<DeclaredKind, boolean>>>({});
 
   readonly field = $derived.by(
     () => this.#before?.field ?? freeField(this.label.trim(), this.#table.rows, this.#others),
@@ -84,6 +86,17 @@ export class ColumnDraft {
 
   set choices(choices: readonly DraftChoice[]) {
     this.#choices = choices;
+  }
+
+  /** A column that becomes a file column takes several files, so that a second photo does not replace the first. */
+  get multiple(): boolean {
+    const before = this.#before;
+    const isNewFileColumn = this.kind === 'file' && before?.kind !== 'file';
+    return this.#multiple[this.kind] ?? (isNewFileColumn || (before !== undefined && holdsSeveral(before)));
+  }
+
+  set multiple(multiple: boolean) {
+    this.#multiple = { ...this.#multiple, [this.kind]: multiple };
   }
 
   get renames(): readonly ChoiceRename[] {
@@ -167,6 +180,7 @@ export class ColumnDraft {
       ...(hasChoices(this) && {
         choices: [...new Set([...this.choices.map(nameOf), ...(typed === '' ? [] : [typed])])],
       }),
+      ...(mayBeMultiple(kind) && this.multiple && { multiple: true }),
       ...(kind === 'link' && { folder: this.folder }),
       ...(kind === 'formula' && { formula: this.formula }),
       ...(kind === 'date' && reminder !== undefined && { reminder }),

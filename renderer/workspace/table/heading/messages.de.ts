@@ -55,6 +55,8 @@ export default {
     kind: 'Typ',
     decimals: 'Nachkommastellen',
     automatic: 'Automatisch',
+    multipleFiles: 'Mehrere Dateien erlauben',
+    multiplePeople: 'Mehrere Personen erlauben',
     linkedFolder: 'Verknüpfte Tabelle',
     choices: 'Optionen',
     newChoice: 'Neue Option',

@@ -53,6 +53,8 @@ export const t = translator('tableHeading', {
   kind: 'Type',
   decimals: 'Decimal places',
   automatic: 'Automatic',
+  multipleFiles: 'Allow multiple files',
+  multiplePeople: 'Allow multiple people',
   linkedFolder: 'Linked table',
   choices: 'Choices',
   newChoice: 'New choice',

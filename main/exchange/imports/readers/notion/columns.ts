@@ -49,8 +49,11 @@ function statedKind(type: string, cells: readonly string[]): Typed | undefined {
     );
   if (SELECTS.has(type)) return choices(cells, false);
   if (!PEOPLE.has(type)) return undefined;
-  const isSeveral = cells.some((cell) => cell.includes(SEPARATOR));
-  return isSeveral ? statedKind('multi_select', cells) : { ...TEXT, proposal: { kind: 'person' } };
+  const multiple = cells.some((cell) => cell.includes(SEPARATOR));
+  return {
+    proposal: { kind: 'person', ...(multiple && { multiple }) },
+    valueOf: (cell) => (cell.includes(SEPARATOR) ? cell.split(SEPARATOR) : cell),
+  };
 }
 
 function choices(values: readonly string[], isSeveral: boolean): Typed | undefined {

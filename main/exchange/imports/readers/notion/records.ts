@@ -59,11 +59,13 @@ function columnOf(name: string, database: Database, workspace: Workspace): Colum
     (referencesIn(cellOf(row)) ?? []).some(
       ({ words, target }) => words !== '' || targetsOf(row, record).find(target) !== undefined,
     );
-  if (filled.every(([row]) => referencesIn(cellOf(row)) !== undefined) && filled.some(isLocal))
+  if (filled.every(([row]) => referencesIn(cellOf(row)) !== undefined) && filled.some(isLocal)) {
+    const multiple = filled.some(([row]) => (referencesIn(cellOf(row)) ?? []).length > 1);
     return {
-      spec: { ...named, kind: 'file' },
+      spec: { ...named, kind: 'file', ...(multiple && { multiple }) },
       valueOf: (row, record) => (cellOf(row) === '' ? undefined : linksOf(cellOf(row), targetsOf(row, record))),
     };
+  }
   const { proposal, valueOf } = typedColumn(name, types.get(name), rows.map(cellOf).filter(Boolean));
   const spec = { ...named, ...(types.has(name) ? proposal : asInferred(proposal)) };
   return { spec, valueOf: (row) => (cellOf(row) === '' ? undefined : valueOf(cellOf(row))) };

@@ -1,8 +1,8 @@
 <script lang="ts">
-  /** A choice, several choices, a person, a link or a file. The button opens the picker, also when the user types. */
+  /** Choices, people, a link or files. The button opens the picker, also when the user types. */
   import { ArrowUpRight, ChevronDown } from '@lucide/svelte';
   import type { ColumnSpec } from '../../../../../main/contract/index.ts';
-  import { isEmptyValue, columnTypeOf } from '../../../../../main/shared/fields/column-types.ts';
+  import { isEmptyValue, columnTypeOf, joinCell } from '../../../../../main/shared/fields/column-types.ts';
   import { linkedFileName } from '../../../../../main/shared/fields/kinds/file.ts';
   import { withField } from '../../../../../main/shared/fields/record.ts';
   import { linksIn, type FieldLink } from '../../../../../main/shared/links/field-links.ts';
@@ -11,9 +11,12 @@
   import { getApp } from '../../../../context/app.svelte.ts';
   import { hrefOf } from '../../../../context/router.svelte.ts';
   import type { Revert } from '../../../../context/undo/undo-stack.svelte.ts';
+  import Button from '../../../../ui/controls/Button.svelte';
   import IconButton from '../../../../ui/controls/IconButton.svelte';
   import { notify } from '../../../../ui/feedback/notices.ts';
-  import { attachOne } from '../../../../content/columns/controls/attach-one.ts';
+  import { attachToCell, fileEntries } from '../../../../content/columns/controls/cell-files.ts';
+  import { takesSeveral } from '../../../../content/columns/controls/options.ts';
+  import FileValue from '../../../../content/columns/values/FileValue.svelte';
   import Value from '../../../../content/columns/values/Value.svelte';
   import ValuePicker from '../../../../content/columns/controls/ValuePicker.svelte';
   import FieldPicture from '../../../../content/files/FieldPicture.svelte';
@@ -110,11 +113,13 @@
     if (spec.kind !== 'file' || entry.isLocked(spec.field) || dropped.length === 0) return;
     event.preventDefault();
     const target = button;
-    void attachOne({ client: app.client, uploads, notify }, entry, dropped, (written) => {
+    const isMultiple = takesSeveral(spec, value);
+    const put = (link: string): boolean => {
       if (target?.isConnected !== true || entry.isLocked(spec.field)) return false;
-      write(written);
+      write(JSON.stringify(joinCell(spec, [...(isMultiple ? fileEntries(value) : []), link])));
       return true;
-    });
+    };
+    void attachToCell({ client: app.client, uploads, notify }, { record: entry, isMultiple, put }, dropped);
   }
 
   async function open(file: FieldLink): Promise<void> {
@@ -147,6 +152,8 @@
     <span class="shown">
       {#if isEmptyValue(value)}
         {#if !app.isReader}<span class="faint">{t('choose')}</span>{/if}
+      {:else if files.length > 1}
+        {t('fileCount', { count: files.length })}
       {:else}
         <Value {view} />
       {/if}
@@ -166,7 +173,8 @@
       <ArrowUpRight size={16} aria-hidden="true" />
     </a>
   {/if}
-  {#each files as file, index (index)}
+  {#if files.length === 1 && files[0]}
+    {const file = $derived(files[0])}
     <IconButton
       label={t('openLinked', { name: visible(linkedFileName(file)) })}
       data-testid="field-open"
@@ -174,8 +182,22 @@
     >
       <ArrowUpRight />
     </IconButton>
-  {/each}
+  {/if}
 </div>
+{#if files.length > 1}
+  <div class="files">
+    {#each files as file, index (index)}
+      <Button
+        variant="ghost"
+        aria-label={t('openLinked', { name: visible(linkedFileName(file)) })}
+        data-testid="field-open"
+        onclick={() => void open(file)}
+      >
+        <span class="truncate"><FileValue {file} /></span>
+      </Button>
+    {/each}
+  </div>
+{/if}
 {#if linked === null}<p class="field-note">{t('linkGone')}</p>{/if}
 {#if spec.kind === 'file'}<FieldPicture {text} record={entry} />{/if}
 {#if typed !== undefined && button && !entry.isLocked(spec.field)}
@@ -226,6 +248,15 @@
   }
   button:not(:hover, :focus) > :global(svg) {
     visibility: hidden;
+  }
+  .files {
+    display: flex;
+    flex-wrap: wrap;
+  }
+  .files :global(button) {
+    max-width: 100%;
+    padding-inline: 0.625rem;
+    font-weight: inherit;
   }
   .shown {
     flex: 1;

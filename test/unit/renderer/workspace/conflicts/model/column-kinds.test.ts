@@ -34,7 +34,7 @@ const CASES: Readonly<Record<DeclaredKind, readonly [Values, unknown?]>> = {
   boolean: [[null, true, false]],
   choice: [['oak', 'steel', 'brass']],
   choices: [
-    [['oak'], ['steel'], ['brass', 'steel']],
+    [['oak'], ['steel'], ['brass']],
     ['steel', 'brass'],
   ],
   person: [['Anna Berg', 'Ben Ito', 'Cleo Diaz']],
@@ -83,7 +83,7 @@ test('values that do not fit their column, or are empty, are not combined', () =
 test('an undeclared field is combined only if it holds words or a list without numbers', () => {
   assert.deepEqual(offers(CASES.text[0]), ['Lab Yard']);
   assert.deepEqual(offers([['oak'], ['steel'], ['brass']]), [['steel', 'brass']]);
-  assert.deepEqual(offers(CASES.choices[0]), []);
+  assert.deepEqual(offers([['oak'], ['steel'], ['brass', 'steel']]), []);
   const single: readonly Values[] = [
     [29, 31, 33],
     ['29,00 €', '31,00 €', '33,00 €'],
