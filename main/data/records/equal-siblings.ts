@@ -3,6 +3,7 @@ import { isUtf8 } from 'node:buffer';
 import { isInternalBucket, type ReadOutcome, type ReadSibling } from '../../../p2p/index.ts';
 import { isByMember } from '../../../p2p/write-id.ts';
 import { readText } from '../../base/formats/charset.ts';
+import { areRivalCsvFiles } from '../../base/formats/csv-stocktakings.ts';
 import { isJsonType } from '../../shared/type-essence.ts';
 import { fileFactsOf } from '../../base/formats/manifest.ts';
 import { hasFileExtension } from '../../base/formats/name-type.ts';
@@ -33,11 +34,13 @@ function isOpaque({ value, contentType }: ReadSibling): boolean {
 }
 
 /**
- * The content that replaces equal siblings. Rows are excluded, because equal numbers may stand for two changes.
+ * The content that replaces equal siblings. Rows and stocktakings in a CSV file are excluded, because equal numbers may
+ * stand for two changes.
  * Large files need equal manifests: two uploads have separate parts, and those of either may be offline or lost.
  * @param read Its moves are settled, so marks show no second record.
  */
-export function joinEqual(name: KeyName, { siblings, base }: ReadOutcome): Joined | undefined {
+export function joinEqual(name: KeyName, read: ReadOutcome): Joined | undefined {
+  const { siblings, base } = read;
   const continuesRecord = (one: ReadSibling): boolean =>
     (base?.value !== undefined || hasAnyArrived(one.past)) && (isByMember(one) || !isCreation(name, one));
   const [first] = siblings;
@@ -45,5 +48,6 @@ export function joinEqual(name: KeyName, { siblings, base }: ReadOutcome): Joine
   const { value, contentType } = first;
   const isEqual = (one: ReadSibling): boolean =>
     one.value !== undefined && one.contentType === contentType && Buffer.compare(one.value, value) === 0;
-  return siblings.every(isEqual) && siblings.every(continuesRecord) ? { value, contentType } : undefined;
+  const areOne = siblings.every(isEqual) && siblings.every(continuesRecord) && !areRivalCsvFiles(siblings, read);
+  return areOne ? { value, contentType } : undefined;
 }

@@ -3,7 +3,7 @@
  * further requests. A record that changes remotely is fetched again and keeps its position.
  */
 import { untrack } from 'svelte';
-import type { ApiEvent, ColourRule, RecordPage, SchemaChange } from '../../../main/contract/index.ts';
+import type { ApiEvent, ChangeEvent, ColourRule, RecordPage, SchemaChange } from '../../../main/contract/index.ts';
 import { hasTrait } from '../../../main/shared/fields/column-types.ts';
 import { filterFor, passes, type ColumnFilter } from '../../../main/shared/table/column-filter.ts';
 import { clampWidth, fittingWidth, type Column } from './columns.ts';
@@ -128,6 +128,8 @@ export class RecordTable {
   #reading: Promise<void> | undefined;
   #changesTimer: ReturnType<typeof setTimeout> | undefined;
   readonly #changed = new Set<string>();
+  /** The latest event of each key that is yet to be recounted. */
+  readonly #events = new Map<string, ChangeEvent['type']>();
   /** Unsaved edits by key and column. They are applied on top of every row that is fetched. */
   readonly #unsaved = new Map<string, Map<string, UnsavedCell>>();
   /** The unsaved fields of open pages, by key. `#unsaved` takes precedence. */
@@ -206,7 +208,8 @@ export class RecordTable {
         this.places.noteOrigins(page.rows);
         read.rows.push(...rows);
         read.others += page.others + page.rows.length - rows.length;
-        read.files.push(...(page.files ?? []));
+        const rowKeys = new Set(rows.map(({ key }) => key));
+        read.files.push(...(page.files ?? []), ...page.rows.flatMap(({ key }) => (rowKeys.has(key) ? [] : key)));
         for (const partition of page.partial ?? []) read.partial.add(partition);
         // Shows the rows each time their number doubles, so that they are sorted a few times rather than once per page.
         const added = read.rows.length - this.rows.length;
@@ -580,9 +583,7 @@ export class RecordTable {
     if (event.type === 'members' && this.partial.length > 0) void this.#reloadMissing();
     if (!isChange(event) || event.bucket !== this.bucket) return;
     this.#scheduleRefresh(event.key);
-    const { others, files } = this.#unlisted;
-    if (event.type === 'delete' && files.includes(event.key))
-      this.#unlisted = { others: others - 1, files: files.filter((key) => key !== event.key) };
+    this.#events.set(event.key, event.type);
   }
 
   #scheduleRefresh(key: string): void {
@@ -596,7 +597,30 @@ export class RecordTable {
     await this.#reading;
     const keys = [...this.#changed];
     this.#changed.clear();
+    const events = new Map(this.#events);
+    this.#events.clear();
     await this.refresh(keys);
+    if (!this.#isClosed && !this.isTruncated) await this.#recount(events);
+  }
+
+  /** Updates the notes and files among these keys, whose rows have just been fetched. */
+  async #recount(events: ReadonlyMap<string, ChangeEvent['type']>): Promise<void> {
+    const rowKeys = new Set([...this.rows.map(({ key }) => key), ...[...this.#renames].flat()]);
+    const found: string[] = [];
+    for (const [key, type] of events) {
+      if (type === 'delete' || rowKeys.has(key)) continue;
+      // A conflict or its resolution may have created or deleted the key.
+      if (type === 'put' || (await this.#isListed(key))) found.push(key);
+    }
+    const { others, files } = this.#unlisted;
+    const kept = files.filter((key) => !events.has(key));
+    if (found.length > 0 || kept.length < files.length)
+      this.#unlisted = { others: others - files.length + kept.length + found.length, files: [...kept, ...found] };
+  }
+
+  async #isListed(key: string): Promise<boolean> {
+    const { rows, files = [] } = await this.#ports.client.rows({ bucket: this.bucket, prefix: key, limit: 1 });
+    return (files[0] ?? rows[0]?.key) === key;
   }
 }
 

@@ -9,6 +9,7 @@
   import { pastedItems, type PastedItem } from '../../../content/forms/pasted.ts';
   import type { RecordField } from '../../../../main/shared/fields/record.ts';
   import { fromField } from '../../../../main/shared/fields/text-field.ts';
+  import type { ConflictMarkup } from '../conflict/markup.ts';
   import type { Form } from './form.svelte.ts';
   import Progress from '../../../ui/feedback/Progress.svelte';
   import ChecklistRow from './ChecklistRow.svelte';
@@ -22,8 +23,9 @@
     items: readonly ChecklistItem[];
     /** The object's members other than `items`. */
     fields: readonly RecordField[];
+    conflict: ConflictMarkup | null;
   }
-  let { form, items, fields }: Props = $props();
+  let { form, items, fields, conflict }: Props = $props();
 
   const app = getApp();
 
@@ -45,6 +47,8 @@
     const keys = new Set(items.map(({ key }) => key));
     return shown.find(({ key }) => !keys.has(key))?.key;
   });
+  /** The ids of the conflict's marks, by the key of the item above them. */
+  const conflictMarks = $derived(conflict?.marksBelow(shown));
 
   onMount(() => {
     const ahead = typedAhead.take(form.entry);
@@ -147,6 +151,9 @@
 </script>
 
 {#snippet added(after: string | null)}
+  {#each conflictMarks?.get(after) ?? [] as id (id)}
+    <li {@attach conflict?.draw({ id })}></li>
+  {/each}
   {#each form.marks.added.filter((one) => one.after === after) as { item } (item.key)}
     <RemoteItem {form} {item} />
   {/each}

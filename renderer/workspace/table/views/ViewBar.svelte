@@ -8,6 +8,7 @@
   import Button from '../../../ui/controls/Button.svelte';
   import FilterChips from '../FilterChips.svelte';
   import type { RecordTable } from '../record-table.svelte.ts';
+  import FilterButton from './FilterButton.svelte';
   import { LAYOUT_ICONS } from './layouts.ts';
   import { t } from './messages.ts';
   import type { TableViews } from './table-views.svelte.ts';
@@ -28,6 +29,8 @@
   const app = getApp();
 
   let tabs = $state<HTMLElement>();
+  /** A table that is loaded in part has not counted all its notes and files. */
+  const mayHaveFiles = $derived(table.others > 0 || table.isTruncated || table.partial.length > 0);
 
   /** Runs a command whose button disappears, and keeps the focus in the bar. */
   function settle(command: () => unknown): void {
@@ -114,7 +117,11 @@
     {/if}
   </div>
   {@render saveButtons()}
-  <div class="options"><ViewOptions {table} {views} /><ViewSwitch {folder} /></div>
+  <div class="options">
+    {#if views.layout !== 'table'}<FilterButton {table} />{/if}
+    <ViewOptions {table} {views} />
+    {#if mayHaveFiles}<ViewSwitch {folder} />{/if}
+  </div>
 </div>
 {#if table.columnFilters.size > 0}
   <div class="bar inline"><FilterChips {table} /></div>

@@ -13,7 +13,7 @@
   import { CardMoves } from './card-moves.svelte.ts';
   import CardList from './CardList.svelte';
   import CardSurface from './CardSurface.svelte';
-  import { lanesOf, OTHER_VALUES, type Lane } from './lanes.ts';
+  import { lanesOf, OTHER_VALUES, shownLanes, type Lane } from './lanes.ts';
   import { t } from './messages.ts';
   import NewCard from './NewCard.svelte';
   import Value from '../../../../content/columns/values/Value.svelte';
@@ -59,7 +59,7 @@
 
   /** The gap between the lane's cards that is nearest to the pointer. */
   function gapAt(lane: Lane, y: number): number {
-    const cards = [...(board?.children[lanes.indexOf(lane)]?.querySelectorAll('[data-card]') ?? [])];
+    const cards = [...(board?.children[shownLanes(lanes).indexOf(lane)]?.querySelectorAll('[data-card]') ?? [])];
     return cards.map((card) => card.getBoundingClientRect()).filter(({ top, height }) => top + height / 2 < y).length;
   }
 
@@ -87,12 +87,12 @@
 >
   {#snippet children(overPlace, _range, dragged)}
     <div bind:this={board} class="board" data-drag-scrolls data-testid="board">
-      {#each lanes as lane (lane.id)}
+      {#each shownLanes(lanes) as lane (lane.id)}
         {const isOther = $derived(lane.id === OTHER_VALUES)}
         {const label = $derived(visible(lane.label))}
         {const isOwn = $derived(dragged !== null && lane.rows.some(({ key }) => key === dragged.key))}
         <div
-          class={['lane pane-column', { plain: lane.value === undefined, empty: lane.rows.length === 0 }]}
+          class={['lane pane-column', { plain: lane.value === undefined }]}
           data-place={isOther && !isOwn ? undefined : lane.id}
           data-drop={overPlace === lane.id && !isOwn ? '' : undefined}
           data-testid="lane"
@@ -141,9 +141,6 @@
     min-height: 11rem;
     border-radius: var(--radius-l);
     background: var(--bg-sunken);
-  }
-  .plain.empty {
-    flex: 0 0 8.5rem;
   }
   h3 {
     min-height: 2.5rem;
