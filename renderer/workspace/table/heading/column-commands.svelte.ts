@@ -7,7 +7,7 @@ import { isEmptyValue } from '../../../../main/shared/fields/column-types.ts';
 import { visible } from '../../../../main/shared/visible.ts';
 import type { Changes } from '../bulk-edit.ts';
 import type { RecordTable } from '../record-table.svelte.ts';
-import { BY_NAME, NAME_COLUMN, rowFieldValue } from '../../../../main/shared/table/rows.ts';
+import { MANUAL_ORDER, NAME_COLUMN, rowFieldValue } from '../../../../main/shared/table/rows.ts';
 import type { CellEditing, StepNotice } from '../saving/cell-editing.svelte.ts';
 import type { CellSelection } from '../saving/cell-selection.svelte.ts';
 import { ColumnStep, isEqual, type ColumnChange } from './column-step.ts';
@@ -176,7 +176,7 @@ export class ColumnCommands {
     const { table } = this;
     if (table.columnFilters.has(field)) table.filterColumn(field, null);
     if (table.groupBy === field) table.groupBy = null;
-    if (table.order.column === field) table.order = BY_NAME;
+    if (table.order.column === field) table.order = MANUAL_ORDER;
     return this.#run({
       text: t('deleted', { column: visible(label) }),
       changes: [{ column: field, set: { deleted: true } }],

@@ -30,14 +30,20 @@ export async function* tableItems(database: Database, workspace: Workspace): Asy
   ];
   const specs = columns.map(({ spec }) => spec).filter(({ field }) => field.length <= NAME_CHARS_MAX);
   yield { kind: 'table', bucket, columns: specs.slice(0, COLUMNS_MAX) };
-  for (const [row, record] of records) {
+  for (const [rowIndex, [row, record]] of [...records].entries()) {
     const body = await workspace.readRowBody(row, record);
     // An object would move names that are numbers to the front.
     const members = columns.map(({ spec, valueOf }) => {
       const value = valueOf(row, record, body);
       return `  ${JSON.stringify(spec.field)}: ${value === undefined ? columnTypeOf(spec).blank : JSON.stringify(value)}`;
     });
-    yield { kind: 'value', ...record, contentType: 'application/json', content: `{\n${members.join(',\n')}\n}` };
+    yield {
+      kind: 'value',
+      ...record,
+      rowIndex,
+      contentType: 'application/json',
+      content: `{\n${members.join(',\n')}\n}`,
+    };
   }
 }
 
