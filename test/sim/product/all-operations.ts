@@ -11,6 +11,7 @@ import { OPERATIONS } from './operations.ts';
 import { LIMIT_COPIES } from './partitioned.ts';
 import { PRESS_DONE } from './reminders.ts';
 import { ROUND_TRIP_OPERATIONS } from './round-trips.ts';
+import { DRAG_ROW } from './row-order.ts';
 import { STOPPING_OPERATIONS } from './stopping.ts';
 import { TABLE_OPERATIONS } from './tables.ts';
 import { TURN_OFF_SEARCH } from './search-switch.ts';
@@ -25,6 +26,7 @@ export const ALL_OPERATIONS: Readonly<Record<string, Operation>> = {
   ...TABLE_OPERATIONS,
   'add-to-cell': ADD_TO_CELL,
   'catch-up': CATCH_UP,
+  'drag-row': DRAG_ROW,
   'limit-copies': LIMIT_COPIES,
   'patch-by-label': LABELLED_PATCH,
   'press-done': PRESS_DONE,

@@ -37,6 +37,11 @@ export const DEFECTS: Readonly<Record<string, Defect>> = {
     `${NOTE}; 5 ada delete t4; 6 ada undelete t4`,
     after('undelete', (api) => move(api, 'N4.md', 'N4 2.md')),
   ],
+  'a renamed row loses its place': [
+    'order',
+    `${ROW}; 5 ada create shop/N5.json; 6 ada drag-row t5 before t4; 7 ada move t5 shop/A.json`,
+    after('awaitJob', (api) => api.appendRows({ bucket: 'shop', keys: ['A.json'] })),
+  ],
   'a delayed merge changes the count': ['effect', DELAYED_MERGE, spoilsMerge('8000000', '8000001')],
   'a delayed merge drops an edit': ['effect', DELAYED_MERGE, spoilsMerge('w9', '')],
   'a job fails': ['calls', `${NOTE}; 5 ada move t4 shop/A.md`, answers('awaitJob', { state: 'failed' })],

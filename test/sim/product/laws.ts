@@ -27,6 +27,7 @@ import {
 } from './model.ts';
 import { damagedFiles } from './large-files.ts';
 import { wrongPeople } from './people.ts';
+import { wrongOrder } from './row-order.ts';
 import {
   apiOf,
   describe,
@@ -65,6 +66,8 @@ export const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | 
     for (const device of world.devices.slice(1))
       yield* differences(device.name, (await viewOf(apiOf(device))).map(describe), view.map(describe));
   },
+
+  order: wrongOrder,
 
   *kept({ model, view }) {
     for (const thing of model.things.keys()) {

@@ -43,6 +43,9 @@ test('seed 1 keeps every law', () => checkPlans(plansOf([1])));
 test('seeds 2 to 5 keep every law, and seed 1 with more members than copies', () =>
   checkPlans([...plansOf([2, 3, 4, 5]), ...plansOf([1], PARTITIONED_LINKS)]));
 
+// @tier ci
+test('a seed keeps every law while people drag rows', () => checkPlans(plansOf([1], { mix: 'order' })));
+
 // @tier full
 test('further seeds keep every law with more members than copies', () =>
   checkPlans([
