@@ -52,7 +52,7 @@ export default {
     bulletList: 'Aufzählung',
     taskList: 'Checkliste',
     toggleTick: 'Haken setzen oder entfernen',
-    openLink: 'Link oder Kommentar öffnen',
+    openLink: 'Link, Kommentar oder Konflikt öffnen',
     insertMenu: 'Block einfügen (in leerer Zeile)',
     nextItemOrRow: 'Nächster Punkt oder nächste Tabellenzeile (beendet, wenn leer)',
     indentOrNextCell: 'Einrücken oder nächste Zelle (mit Umschalt zurück)',

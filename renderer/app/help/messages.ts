@@ -50,7 +50,7 @@ export const t = translator('help', {
   bulletList: 'Bulleted list',
   taskList: 'Checklist',
   toggleTick: 'Check or uncheck item',
-  openLink: 'Open link or comment',
+  openLink: 'Open link, comment or conflict',
   insertMenu: 'Insert a block (on an empty line)',
   nextItemOrRow: 'Next item or table row (exits if empty)',
   indentOrNextCell: 'Indent or go to next cell (Shift to reverse)',
