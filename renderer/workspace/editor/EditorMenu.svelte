@@ -65,7 +65,8 @@
   $effect(() =>
     app.actions.offerGroup(
       t('commandGroup'),
-      items.filter(({ id }) => IN_PALETTE.includes(id)),
+      // The view of a binary file offers its own command to save it.
+      items.filter(({ id }) => IN_PALETTE.includes(id) && !(id === 'download' && entry.binary)),
     ),
   );
 

@@ -52,6 +52,10 @@
   /** The typed title stays in place while the note opens. */
   const isNewNote = app.overlays.isNewNote(entry);
 
+  /** Plain text without an extension is a program's value, and has Save as only in its menu. */
+  const isTextFile = (type: string): boolean =>
+    isFile(type) || (languageOf(type) === 'text' && /\.[a-z]\w*$/i.test(entryKey));
+
   let showHistory = $state(false);
   const fileArea = () => import('../../content/files/FileArea.svelte');
   const textFileBar = () => import('../../content/files/editing/TextFileBar.svelte').catch(() => null);
@@ -190,7 +194,7 @@
       {#snippet icon()}<FileX />{/snippet}
     </EmptyState>
   {:else}
-    {#if !entry.binary && entry.current !== null && isFile(entry.current.contentType)}
+    {#if !entry.binary && entry.current !== null && isTextFile(entry.current.contentType)}
       {#key JSON.stringify([bucket, entryKey])}
         {#await textFileBar() then bar}
           {#if bar !== null}

@@ -1,10 +1,12 @@
-/** Saves a note as one file, or as a zip if it has images, attachments or conflicting versions. */
+/** Saves a note or a file. It becomes a zip if it has conflicting versions, or is a note with images or attachments. */
 import type { KeyName } from '../../../main/contract/index.ts';
 import { isFile, languageOf } from '../../../main/shared/content-type.ts';
 import { plainFileName, visibleTitle, withSlashes } from '../../../main/shared/meaning/rows.ts';
 import { readKey } from '../../../main/shared/reads.ts';
 import { exportParts } from '../../client/export-parts.ts';
 import { fileWriteError } from '../../client/transfer-text.ts';
+import { saveVersion } from '../../content/files/editing/open-version.ts';
+import { siblingContentType } from '../../content/files/pictures.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { notify } from '../../ui/feedback/notices.ts';
 import { saveFile } from '../../ui/platform/save-file.ts';
@@ -23,19 +25,16 @@ export async function downloadNote({ client, moves }: App, note: KeyName): Promi
   const versions = (await readKey(client, note)).siblings.filter(({ deleted }) => !deleted);
   const [version] = versions;
   if (version === undefined) return notify('info', t('replaceGone', { title }));
-  const isMarkdown = languageOf(version.contentType) === 'markdown';
-  const { files, isComplete } = await filesOf(client, note);
+  const isMarkdown = languageOf(siblingContentType(version)) === 'markdown';
+  if (!isMarkdown && versions.length === 1) return saveVersion(client, note, version);
+  const { files, isComplete } = isMarkdown ? await filesOf(client, note) : { files: [], isComplete: true };
   const name = withSlashes(plainFileName(note.key)).replaceAll('/', '-');
   const stem = name.replace(/\.(md|txt)$/i, '');
   const isPlain =
     versions.length === 1 && files.length === 0 && version.encoding === 'utf8' && version.file === undefined;
   if (!isPlain) notify('info', t('downloading', { title }));
   const { blob, ending, isWhole }: Download = isPlain
-    ? {
-        blob: new Blob([version.value ?? ''], { type: version.contentType }),
-        ending: isMarkdown ? 'md' : 'txt',
-        isWhole: true,
-      }
+    ? { blob: new Blob([version.value ?? ''], { type: version.contentType }), ending: 'md', isWhole: true }
     : await exportZip(client, [note, ...files]);
   const saved = await saveFile(`${stem}.${ending}`, blob);
   if (saved.outcome === 'failed') notify('error', fileWriteError(saved.path).text);

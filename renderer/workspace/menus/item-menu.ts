@@ -71,15 +71,20 @@ export function itemMenu(): (items: readonly Movable[], place?: MenuPlace) => re
     ];
   }
 
-  function ofRecord({ bucket, key }: KeyName, contentType = 'text/plain'): OptionalItems {
+  function ofRecord(
+    { bucket, key, title }: Movable,
+    { contentType = 'text/markdown', isTable }: MenuPlace,
+  ): OptionalItems {
+    const language = languageOf(contentType);
+    // A table's rows are exported with their table.
+    const isRow = language === 'json' && (isTable === true || title !== undefined || !/\.json$/i.test(key));
     return [
       { id: 'copy-link', icon: Link, label: t('menuCopyLink'), run: () => copyLink({ bucket, key }) },
       !app.isPhone &&
-        !isFile(contentType) &&
-        languageOf(contentType) !== 'json' && {
+        !isRow && {
           id: 'download',
           icon: Download,
-          label: t('download'),
+          label: t(language === 'markdown' ? 'download' : 'saveAs'),
           run: () => download({ bucket, key }),
         },
       isFile(contentType) && {
@@ -90,7 +95,7 @@ export function itemMenu(): (items: readonly Movable[], place?: MenuPlace) => re
         run: () => replace({ bucket, key }),
       },
       !app.isPhone &&
-        languageOf(contentType) === 'json' && {
+        language === 'json' && {
           id: 'label',
           needs: 'editor',
           icon: QrCode,
@@ -133,7 +138,7 @@ export function itemMenu(): (items: readonly Movable[], place?: MenuPlace) => re
           run: () => moves.askFor('team', items),
         },
       ...(items.some(({ isFolder }) => isFolder) ? [] : ofRecords(items, place)),
-      ...(only?.isFolder === false ? ofRecord(only, place.contentType) : []),
+      ...(only?.isFolder === false ? ofRecord(only, place) : []),
       keepAction(app, items),
       ...present(place.extras ?? []).map((item, at) => ({ ...item, startsGroup: at === 0 })),
       {

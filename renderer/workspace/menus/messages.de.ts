@@ -49,6 +49,7 @@ export default {
     replaceGone: '„{ $title }“ wurde verschoben oder gelöscht.',
     replaceOtherKind: 'Wählen Sie eine { $ending }-Datei, um „{ $title }“ zu ersetzen.',
     download: 'Herunterladen',
+    saveAs: 'Speichern unter…',
     downloading: '{ $title } wird als ZIP-Datei heruntergeladen …',
     downloadIncomplete:
       'Der Download von { $title } ist unvollständig. Einige Dateien wurden gelöscht oder liegen auf Geräten, die offline sind.',

@@ -47,6 +47,7 @@ export const t = translator('menus', {
   replaceGone: '“{ $title }” was moved or deleted.',
   replaceOtherKind: 'Choose a { $ending } file to replace “{ $title }”.',
   download: 'Download',
+  saveAs: 'Save as…',
   downloading: 'Downloading { $title } as a zip file…',
   downloadIncomplete: 'The download of { $title } is incomplete. Some files were deleted or are on offline devices.',
 });
