@@ -52,6 +52,7 @@ export { alignedDeleted } from './record/counted.ts';
 
 // Back up and restore.
 export { BackupRecords, type BackedUp, type KeyLine, type LineSibling } from './backups/backed-up.ts';
+export { copyMark, holdsUnmarkedCopy, originalOf } from './backups/copies.ts';
 export { traceDerived, type DerivedFrom } from './backups/derived.ts';
 export { NoteWalk } from './backups/note-walk.ts';
 

@@ -14,7 +14,14 @@ import { type Keys, mergesAutomatically, openKeys } from '../../base/engine/keys
 import { KEYS_LIMIT_MAX } from '../../base/formats/schemas.ts';
 import { MOVED_TYPE } from '../../base/formats/values.ts';
 import { contextOf, covering, isDeletion, isLive } from '../../base/formats/versions.ts';
-import { mayHaveReplaced, type Remains, collectRemains, replacedAt, folderMarksIn } from '../moves/index.ts';
+import {
+  mayHaveReplaced,
+  type Remains,
+  collectRemains,
+  replacedAt,
+  folderMarksIn,
+  originalOf,
+} from '../moves/index.ts';
 import type { IsEmptied } from './emptied-rows.ts';
 import { footprintOf, type Footprint } from './size-count.ts';
 import type { Marker } from './trash-records.ts';
@@ -123,9 +130,11 @@ async function findTrashCandidates(
 ): Promise<readonly Candidate[]> {
   const check = async (entry: IndexEntry): Promise<readonly Candidate[]> => {
     const name = { bucket, key: entry.key };
-    const isDeleted = entry.live === 0 && entry.contentType !== MOVED_TYPE && !isEmptied(bucket, entry);
-    const read = mergesAutomatically(ports, bucket) ? await unlessUnreachable(ports.read(name)) : undefined;
-    const mayBeReused = read !== undefined && mayHaveReplaced(contextOf(read));
+    const hasTombstone = entry.live === 0 && entry.contentType !== MOVED_TYPE && !isEmptied(bucket, entry);
+    const isAuto = mergesAutomatically(ports, bucket);
+    const read = isAuto || hasTombstone ? await unlessUnreachable(ports.read(name)) : undefined;
+    const isDeleted = hasTombstone && !(await isBareImport(ports, name, read?.siblings ?? []));
+    const mayBeReused = isAuto && read !== undefined && mayHaveReplaced(contextOf(read));
     const withLast = entry.live === 0 && !isDeleted;
     return isDeleted || mayBeReused ? [{ name, deletion: isDeleted ? entry : undefined, mayBeReused, withLast }] : [];
   };
@@ -134,6 +143,12 @@ async function findTrashCandidates(
     check,
     sizeOf,
   );
+}
+
+/** A backup has deletions, but no earlier versions. Such a deletion can be restored only if the team has one. */
+async function isBareImport(ports: Keys, name: KeyName, deletions: readonly ReadSibling[]): Promise<boolean> {
+  if (deletions.every((one) => originalOf(name, one) === undefined)) return false;
+  return (await unlessUnreachable(ports.history(name)))?.versions.some(isLive) === false;
 }
 
 /** Omits the keys whose local copy shows that their live record has replaced none. This sends no request to a peer. */

@@ -16,11 +16,14 @@ import type { ImportedRecord, KeyName } from '../../contract/index.ts';
 import { storeSidesForMove } from '../../data/disputes/dispute.ts';
 import { contextOf, covering, DEPARTED, dotOf, hashOfParts, isDeparture, isLive } from '../../base/formats/versions.ts';
 import {
+  copyMark,
   hasAnyLeft,
+  holdsUnmarkedCopy,
   type Located,
   NO_TRACE,
   loadHistoryTrail,
   moveKey,
+  originalOf,
   resolveRecordOrigin,
   identityMarks,
   type BackedUp,
@@ -29,7 +32,6 @@ import {
 import { entryOf, type UndoJournal, type WriteEntry } from '../../data/undo/journal.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import type { KeyLine } from './backup-line.ts';
-import { copyMark, holdsUnmarkedCopy, originalOf } from './copies.ts';
 import { isSameHeldValue } from './overwrite.ts';
 
 export interface KeyImportInit {

@@ -4,10 +4,10 @@
  *
  *     @i  tag actor   the counter is the original's. Edits inherit the mark, but the tag fits only the copy's write id.
  */
-import { difference, MARKS } from '../../../p2p/index.ts';
-import type { CausalContext, Dot, KeyState, ReadSibling } from '../../../p2p/index.ts';
-import type { KeyName } from '../../contract/index.ts';
-import { contextOf, dotOf, hashOfParts } from '../../base/formats/versions.ts';
+import { difference, MARKS } from '../../../../p2p/index.ts';
+import type { CausalContext, Dot, KeyState, ReadSibling } from '../../../../p2p/index.ts';
+import type { KeyName } from '../../../contract/index.ts';
+import { contextOf, dotOf, hashOfParts } from '../../../base/formats/versions.ts';
 
 const TAG_CHARS = 8;
 
