@@ -140,7 +140,9 @@ export class App {
   /** The message to show while the connection is lost. */
   readonly connectionLostText = $derived(connectionLostText(this.status, window.location));
   readonly self = $derived(this.members.find((member) => member.self) ?? null);
-  readonly #writers = $derived(new Map(this.members.map((member) => [member.memberId, writerOfMember(member)])));
+  readonly #writers = $derived.by(
+    () => new Map([...this.people.authors, ...this.members.map(writerOfMember)].map((one) => [one.memberId, one])),
+  );
   /** The team's default N, capped at the number of members. Used until a key's placement is known. */
   readonly copiesByDefault = $derived.by(() => {
     const n = this.status?.quorum.n ?? 3;

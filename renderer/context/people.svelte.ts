@@ -1,10 +1,12 @@
 /** The team's people, and which of them uses this window. */
 import type { Person, PersonDevice } from '../../main/contract/index.ts';
 import { nameResolver } from '../../main/shared/people/names.ts';
+import { visible } from '../../main/shared/visible.ts';
 import { perTeam } from '../client/preconnect.ts';
 import { compareNames } from '../ui/format/name-order.ts';
 import { oneAtATime } from '../ui/one-at-a-time.ts';
 import type { Client } from '../client/client.ts';
+import type { Writer } from '../client/writer.ts';
 import { windowStorage } from '../client/window-storage.ts';
 
 export class PeopleState {
@@ -15,6 +17,8 @@ export class PeopleState {
   all = $state.raw<readonly Person[]>([]);
   unnamed = $state.raw<readonly PersonDevice[]>([]);
   me = $state<string | null>(null);
+  /** The devices of other teams whose writes a backup has brought. */
+  authors = $state.raw<readonly Writer[]>([]);
   /** Replaced only when a name or an alias changes, because tables then recompute their rows. */
   resolve = $state.raw(nameResolver([]));
   /** Omits the people who have left. */
@@ -29,6 +33,11 @@ export class PeopleState {
     this.all = all;
     this.unnamed = answer.unnamed;
     this.me = answer.me;
+    this.authors = (answer.authors ?? []).map(({ memberId, name, person }) => ({
+      memberId,
+      device: visible(name),
+      person: person && visible(person),
+    }));
   });
 
   constructor(client: Pick<Client, 'people'>) {

@@ -30,6 +30,15 @@ export interface PeopleList {
   readonly unnamed: readonly PersonDevice[];
   /** The user of this device, or of the calling phone, spelled as in `people`. */
   readonly me: string | null;
+  /** Present if the team has restored a backup of another team. */
+  readonly authors?: readonly BackupAuthor[];
+}
+
+/** A device whose writes a backup has, with the names that it had then. */
+export interface BackupAuthor {
+  readonly memberId: string;
+  readonly name: string;
+  readonly person: string | null;
 }
 
 export interface Person {

@@ -11,7 +11,7 @@ import { workerRankOf } from '../../base/engine/turns.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { type Progress, WorkQueue } from '../../base/runtime/work-queue.ts';
 import { ApiError } from '../../contract/api-error.ts';
-import type { PeopleList, Person, PersonChange, PhoneOrder } from '../../contract/index.ts';
+import type { BackupAuthor, PeopleList, Person, PersonChange, PhoneOrder } from '../../contract/index.ts';
 import { t } from '../../shared/messages/people.ts';
 import { ALIAS_MEMBERS_MAX, REPORTED_ALIASES_MAX } from '../../shared/people/limits.ts';
 import { nameResolver, personKey } from '../../shared/people/names.ts';
@@ -25,6 +25,7 @@ import {
   readAliases,
   writeAliases,
 } from './aliases.ts';
+import { type Authors, readAuthors } from './authors.ts';
 import { correctedName, groupPeople, type UsedDevice } from './grouping.ts';
 import { readerAliases } from './reader-aliases.ts';
 
@@ -58,6 +59,7 @@ export class People {
   #written: Aliases = new Map();
   /** `#written`, and the accepted aliases of readers. */
   #aliases: Aliases = new Map();
+  #authors: Authors = new Map();
   #list: Omit<PeopleList, 'me'> = { people: [], unnamed: [] };
   #resolve = nameResolver([]);
 
@@ -86,6 +88,11 @@ export class People {
   /** Maps any name of a person to the current one. Other text is returned unchanged. */
   resolve(name: string): string {
     return this.#resolve(name);
+  }
+
+  /** A device of another team whose writes a backup has brought. The team's own records take precedence. */
+  author(member: MemberId): BackupAuthor | undefined {
+    return this.#init.engine.nameOf(member) === '' ? this.#authors.get(member) : undefined;
   }
 
   /** The user of the calling phone, or else of this device. */
@@ -172,7 +179,9 @@ export class People {
   }
 
   async #read(): Promise<Progress> {
-    this.#addStored(await readAliases(this.#init.engine));
+    const [aliases, authors] = await Promise.all([readAliases(this.#init.engine), readAuthors(this.#init.engine)]);
+    this.#authors = authors;
+    this.#addStored(aliases);
     return 'done';
   }
 
@@ -215,6 +224,7 @@ export class People {
     const list = {
       people: groupPeople(devices, this.#aliases),
       unnamed: devices.filter(({ person }) => person === undefined).map(({ device }) => device),
+      ...(this.#authors.size > 0 && { authors: [...this.#authors.values()] }),
     };
     if (isDeepStrictEqual(list, this.#list)) return;
     this.#list = list;
@@ -257,8 +267,14 @@ interface NamingEngine extends Engine {
   readonly personResolver?: () => Promise<(name: string) => string>;
 }
 
+/** The engine also names the authors of restored backups. */
 export function withPeople(engine: Engine, people: People): NamingEngine {
-  return { ...engine, personResolver: async () => nameResolver((await people.list()).people) };
+  return {
+    ...engine,
+    nameOf: (member) => people.author(member)?.name ?? engine.nameOf(member),
+    personOf: (member) => people.author(member)?.person ?? engine.personOf(member),
+    personResolver: async () => nameResolver((await people.list()).people),
+  };
 }
 
 /** An engine without people leaves names as they are. */

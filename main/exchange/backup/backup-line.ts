@@ -4,10 +4,11 @@
  *
  *     {"bucket", "settings": {"n","r","w","sloppy","resolution","historyVersions","historyDays"}, "merging"?}
  *     {"bucket", "key", "context", "siblings": [{"value","encoding","contentType","deleted","dot",
- *      "writtenBy","writtenAt","writeId","seen","stamp"?,"record"?}], "related"?}
+ *      "writtenBy","writtenAt","writeId","seen","stamp"?,"record"?}], "related"?, "authors"?}
  *
  * `seen` is the writer's causal context, which later merges use to find their base. `writeId` identifies retries of one
- * write. `record` is the origin of the sibling's record. All three are optional on import.
+ * write. `record` is the origin of the sibling's record. All three are optional on import. `authors` names the devices
+ * that no earlier line has named.
  *
  * In the backup of one bucket, the first line of that bucket also has `"schema": {"settings", "merging", "context",
  * "siblings"}`, its key in the bucket of the columns. `related` has the lines of the folder's title and of people's
@@ -20,13 +21,14 @@ import { COLUMNS_BUCKET, DEFAULT_SETTINGS, EXPIRED_TYPE, LEVEL_BUCKETS, STAMP_MA
 import { valueBytesMaxIn } from '../../../p2p/index.ts';
 import { toIso } from '../../base/engine/outcomes.ts';
 import { ApiError } from '../../contract/api-error.ts';
-import type { Encoding, KeyName } from '../../contract/index.ts';
+import type { BackupAuthor, Encoding, KeyName } from '../../contract/index.ts';
 import { isWellFormed, toKey, toStoredBucket } from '../../base/formats/names.ts';
 import { checkParams, SETTINGS } from '../../base/formats/schemas.ts';
 import type { FileLine } from '../../base/formats/json-lines.ts';
 import { parseLine } from '../../base/formats/json-lines.ts';
 import { ASKED_BUCKET } from '../../data/folders/everywhere.ts';
 import type { KeyLine, LineSibling } from '../../data/moves/index.ts';
+import { AUTHOR } from '../../data/people/authors.ts';
 import { recordLine, type RecordLine } from './record-line.ts';
 import { decodeValue, encodeValue, MOVED_TYPE, toContentType } from '../../base/formats/values.ts';
 import { internalBucket } from '../../base/formats/internal-buckets.ts';
@@ -111,6 +113,7 @@ const SETTINGS_LINE = v.object({
 
 const INNER_LINES = v.object({
   related: v.optional(v.array(KEY_LINE), []),
+  authors: v.optional(v.array(AUTHOR), []),
   schema: v.exactOptional(
     v.object({ ...v.omit(SETTINGS_LINE, ['bucket']).entries, ...v.omit(KEY_LINE, ['bucket', 'key']).entries }),
   ),
@@ -164,6 +167,7 @@ export function appendLineField(line: string, field: string): string {
 export type LineCommand = ImportCommand & {
   readonly schema?: readonly ImportCommand[];
   readonly related?: readonly KeyLine[];
+  readonly authors?: readonly BackupAuthor[];
 };
 
 /** Parses a line into an import command. @throws ApiError `BAD_REQUEST`, `VALUE_TOO_LARGE`. */
@@ -201,15 +205,15 @@ export function importCommand(line: FileLine, dryRun: boolean): LineCommand {
   };
 }
 
-function innerLines(parsed: object, key: string, dryRun: boolean): Pick<LineCommand, 'schema' | 'related'> {
-  const { schema, related } = checkParams(INNER_LINES, parsed);
+function innerLines(parsed: object, key: string, dryRun: boolean): Pick<LineCommand, 'schema' | 'related' | 'authors'> {
+  const { schema, related, authors } = checkParams(INNER_LINES, parsed);
   const lines = related.map((one): KeyLine => ({
     ...one,
     kind: 'import',
     siblings: one.siblings.map((json) => fromJson(json, one.bucket)),
     dryRun,
   }));
-  const inner = lines.length === 0 ? {} : { related: lines };
+  const inner = { ...(lines.length > 0 && { related: lines }), ...(authors.length > 0 && { authors }) };
   if (schema === undefined) return inner;
   const { settings, context, siblings, ...others } = schema;
   return {

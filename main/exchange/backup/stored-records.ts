@@ -15,12 +15,14 @@ import { dirname, join, resolve } from 'node:path';
 import {
   contextOfToken,
   decodeBucketRecord,
+  decodeRecord,
   difference,
   type Dot,
   type ExportOutcome,
   KEPT_SETTINGS_ROW,
   keyRef,
   type KeyRef,
+  MEMBER_ROW,
   MOVES_BUCKET,
   OWN_WRITES_ROW,
   PARTS_BUCKET,
@@ -47,6 +49,7 @@ import type { DataKey } from '../../../storage/cipher/data-key.ts';
 import { DataFiles } from '../../base/runtime/data-files.ts';
 import { type DerivedFrom, traceDerived } from '../../data/moves/index.ts';
 import { isBackedUp, keyLine, settingsLine } from './backup-line.ts';
+import { LineAuthors } from './line-authors.ts';
 import { decodeCredentials } from '../../base/device/team-credentials.ts';
 import { STORE_DIR } from '../../base/device/data-dir.ts';
 import { CREDENTIALS_FILE, CREDENTIALS_ROW, formerTeam } from '../../base/device/new-identity.ts';
@@ -288,6 +291,7 @@ async function* streamStoreLines(store: Store, { selected, onMissing, ...team }:
   const anyOf = storedBackups(team);
   const backupOf = selected ?? anyOf;
   const files = selected === undefined ? new Set<string>() : await collectFileIds(store, team.partitions, backupOf);
+  const authors = await readStoredAuthors(store);
   let missing = await countListed(store);
   const last = (await store.buckets()).filter((bucket) => internalBucket(bucket)?.teamBackup === 'last');
   const passes = [PARTS_BUCKET, undefined, ...last];
@@ -297,10 +301,30 @@ async function* streamStoreLines(store: Store, { selected, onMissing, ...team }:
       if (areParts && target === undefined) missing -= 1;
       if (passes.find((bucket) => bucket === ref.bucket) !== pass || !isBackedUp(ref.bucket)) continue;
       const backup = areParts && files.has(ref.key.split('/')[1] ?? '') ? anyOf(ref, object) : backupOf(ref, object);
-      if (backup !== undefined && isWorthALine(backup, areParts)) yield keyLine(ref.bucket, ref.key, backup);
+      if (backup === undefined || !isWorthALine(backup, areParts)) continue;
+      const line = keyLine(ref.bucket, ref.key, backup);
+      yield areParts ? line : authors.addTo(line, [backup]);
     }
   }
   if (missing > 0) onMissing();
+}
+
+/** A damaged record costs only its member's name. */
+async function readStoredAuthors(store: Store): Promise<LineAuthors> {
+  const records = new Map<string, ReturnType<typeof decodeRecord>>();
+  for (const { bytes } of await store.meta(MEMBER_ROW)) {
+    try {
+      const record = decodeRecord(bytes);
+      records.set(record.member, record);
+    } catch {
+      continue;
+    }
+  }
+  const names = {
+    nameOf: (id: string) => records.get(id)?.name ?? '',
+    personOf: (id: string) => records.get(id)?.person,
+  };
+  return new LineAuthors(names, [...records.keys()]);
 }
 
 /** Counts the keys in the index, including deleted keys and file parts. */

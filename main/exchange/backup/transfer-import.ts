@@ -25,6 +25,7 @@ import { restoreSuperseded, type RestoreSupersededInit } from './restore-superse
 import { type Defer, importKey } from './key-import.ts';
 import { isOfDeparted, restoreComment, threadKindOf } from './restored-comments.ts';
 import { propertyIn } from '../../data/folder-properties/properties.ts';
+import { addAuthors } from '../../data/people/authors.ts';
 import { noteMove } from './restored-links.ts';
 import type { Files } from '../../data/files/files.ts';
 import { withCounts } from '../../data/reads/get.ts';
@@ -203,11 +204,12 @@ class ImportRun {
       this.#fail(line, error);
       return;
     }
-    const { schema = [], related = [], ...own } = parsed;
+    const { schema = [], related = [], authors = [], ...own } = parsed;
     this.buckets.add(own.bucket);
     for (const command of [...related, own]) if (command.kind === 'import') this.#keys.records.note(command);
     // The manifest of a file may come much later than its parts, and `ImportedFiles` must have seen them.
     if (isDone && (parsed.kind !== 'import' || parsed.bucket !== PARTS_BUCKET)) return;
+    if (!this.#dryRun) await addAuthors(this.#engine, authors).catch((error: unknown) => this.#fail(line, error));
     for (const command of related) await this.#takeRelated(line, command);
     for (const command of [...schema, own]) await this.#takeCommand(line, command);
   }

@@ -28,6 +28,7 @@ const STORED_LINE = v.object({
   key: v.string(),
   context: v.optional(v.string()),
   related: v.optional(v.unknown()),
+  authors: v.optional(v.unknown()),
   siblings: v.optional(v.array(v.looseObject({ value: v.nullable(v.string()), encoding: v.string() }))),
 });
 
