@@ -239,6 +239,8 @@ export const WRITE_KINDS = {
   undo: { prefix: 'undo-', forms: [JOB + PART], traits: EDIT },
   /** The deletion of a comment that was erased with its record. */
   erase: { prefix: 'erased-', forms: [UUID], traits: EDIT },
+  /** The deletion of a picture that goes to the Trash with its note, and returns if a live note links to it. */
+  withNote: { prefix: 'with-note-', forms: [HASH, WINDOW_ID], traits: EDIT },
   /** An addition to a count. */
   count: { prefix: 'counted-', forms: [HASH], traits: EDIT },
   /** A change of undisputed fields in one sibling of a conflict. Its id always has that sibling's last change. */
@@ -270,6 +272,7 @@ const SHAPES = /* @__PURE__ */ Object.entries<KindRow>(WRITE_KINDS).map(([kind, 
   shape: new RegExp(`^${prefix}(?:${[...forms.map((form) => `${form}$`), '[\\w-]+ '].join('|')})`),
 }));
 const IMPORT_UNDO = /^import-[0-9a-f]+-undo(?:-\d+)?$/;
+const WITH_NOTE_TAG = 'note-';
 const LEGACY_OVERWRITE = /^[0-9a-f]{32}$/;
 
 /** The message of the refusal of a write whose id the key has already recorded with another value. */
@@ -323,6 +326,20 @@ export function isMoveLogOverwrite({ writeId = '' }: Write): boolean {
 /** The tags that follow the hash in the id of an expiry of siblings. */
 export function expiryTagsOf(write: Write): string | undefined {
   return writeKind(write) === 'expire' ? write.writeId?.split('.')[1] : undefined;
+}
+
+/** Whether the write deletes a picture with its note, or has carried such a deletion to the picture's new key. */
+export function isWithNote(write: Write & { readonly value: Uint8Array | undefined }): boolean {
+  if (write.value !== undefined) return false;
+  const kind = writeKind(write);
+  return (
+    kind === 'withNote' || (kind === 'follow' && write.writeId?.startsWith(createWriteId(kind, WITH_NOTE_TAG)) === true)
+  );
+}
+
+/** The id that carries a picture's deletion after a move. It has the form of any `follow`, which 0.10 must recognize. */
+export function createWithNoteFollowId(hash: string): string {
+  return createWriteId('follow', WITH_NOTE_TAG + hash.slice(WITH_NOTE_TAG.length));
 }
 
 export function isByMember(write: Write): boolean {

@@ -233,6 +233,7 @@ export class Moves {
     try {
       return await this.#app.client.startDeletion({
         items: items.map(({ bucket, key, isFolder }) => ({ bucket, key, folder: isFolder })),
+        withPictures: true,
       });
     } catch (error) {
       if (this.#areEmptySubfolders(items, error)) return null;

@@ -37,7 +37,9 @@ test('files that notes elsewhere use move there, and an undo takes them back', T
   await write(ada, 'Desk/Index.md', '[[/Old/Inside]]');
   const before = [await keysIn(ada, 'Old'), await keysIn(ada, 'Desk')];
 
-  assert.deepEqual(await ada.call('previewDeletion', { items: itemsOf('Old/') }), { kept: 3 });
+  assert.deepEqual(await ada.call('previewDeletion', { items: itemsOf('Old/') }), {
+    kept: used.toSorted().map(nameOf),
+  });
   const job = await remove(ada, 'Old/');
   assert.deepEqual([job.done, job.total, job.kept, job.failed, job.linksIncomplete], [2, 2, 3, 0, undefined]);
   assert.deepEqual(await keysIn(ada, 'Old'), []);
@@ -105,7 +107,10 @@ test('with owners offline, a known link keeps its file, and the deletion says so
 
   await team.separate([ada, ben]);
   await team.pass(30_000);
-  assert.deepEqual(await ada.call('previewDeletion', { items: itemsOf('Old/') }), { kept: 1, linksIncomplete: true });
+  assert.deepEqual(await ada.call('previewDeletion', { items: itemsOf('Old/') }), {
+    kept: [nameOf('Old/known.png')],
+    linksIncomplete: true,
+  });
   const { done, kept, linksIncomplete } = await remove(ada, 'Old/');
   assert.deepEqual([done, kept, linksIncomplete], [1, 1, true]);
   assert.deepEqual(await shownBy(ada, 'Desk/Plan.md'), ['Old/known.png']);

@@ -10,9 +10,10 @@ export async function storeLargeFile(
   device: Device,
   name: { readonly bucket: string; readonly key: string },
   bytes: Uint8Array,
+  type = 'application/zip',
 ): Promise<Manifest> {
   const session = device.member.backend.activeSession;
-  const upload = session.files.uploads.store({ ...name, contentType: 'application/zip' }, Readable.from([bytes]));
+  const upload = session.files.uploads.store({ ...name, contentType: type }, Readable.from([bytes]));
   const { value, contentType } = await team.run(upload);
   await team.run(writeKey({ session, engine: () => session.engine }, { ...name, contentType }, value));
   return decodeManifest(value, contentType)!;

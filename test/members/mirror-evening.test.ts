@@ -59,7 +59,10 @@ test(
     await team.until(() => assert.equal(readFileSync(at(ben, LAYOUT), 'utf8'), 'second'), 60_000);
 
     const items = [{ bucket, key: '', folder: true }];
-    assert.deepEqual(await ada.call('previewDeletion', { items }), { kept: 1, linksIncomplete: true });
+    assert.deepEqual(await ada.call('previewDeletion', { items }), {
+      kept: [{ bucket, key: 'roof.png' }],
+      linksIncomplete: true,
+    });
     const deletion = await finish(await ada.call('startDeletion', { items }));
     assert.deepEqual([deletion.done, deletion.kept, deletion.failures], [2, 1, []]);
     assert.deepEqual(await keysIn('Desk'), ['Offer.md', 'roof.png']);

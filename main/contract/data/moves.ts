@@ -12,7 +12,11 @@ export interface MoveCalls {
    */
   startMove: (params: { readonly items: readonly MoveItem[] }) => Job & ExpiryWarnings;
   /** Deletes keys and folders. A folder's file that a note or record elsewhere links to moves to that note's folder. */
-  startDeletion: (params: { readonly items: readonly DeletionItem[] }) => Job;
+  startDeletion: (params: {
+    readonly items: readonly DeletionItem[];
+    /** The pictures that only the deleted notes link to go to the Trash too, and return with those notes. */
+    readonly withPictures?: boolean;
+  }) => Job;
   /** Tells what `startDeletion` would do with the files in these folders. Changes nothing. */
   previewDeletion: (params: { readonly items: readonly DeletionItem[] }) => DeletionPreview;
   /** Changes, creates, deletes and merges records. A record that is left as it was is among the job's `failures`. */
@@ -50,11 +54,13 @@ export interface RecordMerge {
   readonly context: string;
   /** `null` is a deletion. */
   readonly merge: { readonly value: string; readonly encoding: Encoding; readonly contentType: string } | null;
+  /** For a deletion, as in `startDeletion`. */
+  readonly withPictures?: boolean;
 }
 
 export interface DeletionPreview {
   /** The files that would move instead. */
-  readonly kept: number;
+  readonly kept: readonly KeyName[];
   /** Notes that could not be checked may link to the other files. */
   readonly linksIncomplete?: true;
 }

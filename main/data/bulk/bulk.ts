@@ -27,7 +27,7 @@ import { keepRowName } from './name-fields.ts';
 import { BULK_STATE, type BulkPlan, type BulkState, planFile, readPlan } from './plan.ts';
 import { type BucketPorts, moveSteps, prepareBuckets, withAttachments } from './steps.ts';
 
-export interface BulkInit extends BucketPorts, Pick<RunInit, 'forwarder' | 'rows'> {
+export interface BulkInit extends BucketPorts, Pick<RunInit, 'forwarder' | 'rows' | 'pictures'> {
   readonly portsOf: (engine: Engine) => MovingKeys;
   readonly links: Pick<Links, 'requireIndex' | 'planRelink' | 'findExclusiveAttachments' | 'linkedFromOutside'>;
   readonly jobs: Jobs;
@@ -35,7 +35,7 @@ export interface BulkInit extends BucketPorts, Pick<RunInit, 'forwarder' | 'rows
 
 export interface Bulk {
   startMove(items: readonly MoveItem[]): Promise<JobInfo>;
-  startDeletion(items: readonly DeletionItem[]): Promise<JobInfo>;
+  startDeletion(items: readonly DeletionItem[], withPictures?: boolean): Promise<JobInfo>;
   previewDeletion(items: readonly DeletionItem[]): Promise<DeletionPreview>;
   /** Decides between two concurrent renames in favour of the current key. */
   keepTitle(name: KeyName): Promise<void>;
@@ -149,16 +149,16 @@ export async function startBulk(scope: Scope, init: BulkInit): Promise<Bulk> {
       );
       return items.length === 1 && items[0]?.folder !== true ? awaitMoveResult(id) : jobs.use(id);
     },
-    async startDeletion(items) {
+    async startDeletion(items, withPictures = false) {
       const survey = await surveyDeletion(init, items);
-      const steps = await deletionSteps(runInit.ports, survey);
+      const steps = await deletionSteps(runInit.ports, survey, withPictures);
       if (survey.linked.length > 0) await setUp(engine, MOVES_BUCKET);
       const { id } = await start({ kind: 'deletion', items }, { steps }, { areLinksIncomplete: !survey.isProven });
       return jobs.use(id);
     },
     async previewDeletion(items) {
       const { linked, isProven } = await surveyDeletion(init, items, { isPreview: true });
-      return { kept: linked.length, ...(!isProven && { linksIncomplete: true }) };
+      return { kept: linked.map(({ file }) => file), ...(!isProven && { linksIncomplete: true }) };
     },
   };
 }

@@ -94,7 +94,7 @@ export const BULK_CALLS = defineCalls<BulkHost & LabelsHost>()({
   },
   startDeletion: {
     needs: 'editor',
-    params: v.strictObject({ items: list(deletionItem, ITEMS_MAX) }),
+    params: v.strictObject({ items: list(deletionItem, ITEMS_MAX), withPictures: optionalFlag }),
     http: {
       method: 'POST',
       path: '/v1/deletions',
@@ -103,7 +103,7 @@ export const BULK_CALLS = defineCalls<BulkHost & LabelsHost>()({
       body: withoutPhrases,
     },
     phone: withoutPaths,
-    handle: (host, { items }) => host.session.bulk.startDeletion(items),
+    handle: (host, { items, withPictures }) => host.session.bulk.startDeletion(items, withPictures),
   },
   previewDeletion: {
     needs: 'reader',

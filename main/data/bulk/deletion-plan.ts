@@ -13,6 +13,7 @@ import type { LinkedFile } from '../../shared/links/graph.ts';
 import { folderOf } from '../../shared/links/resolve.ts';
 import { keyId } from '../../shared/same-key.ts';
 import type { Links } from '../links/links.ts';
+import { isPicture } from '../links/note-pictures.ts';
 import { unusedKey } from '../moves/index.ts';
 import type { JobStep } from './plan.ts';
 import { listItemKeys, requireSome } from './steps.ts';
@@ -25,6 +26,8 @@ interface DeletionPorts {
 interface DeletionSurvey {
   /** All keys among the items, with the files that stay. */
   readonly names: readonly KeyName[];
+  /** By `keyId`. */
+  readonly roles: ReadonlyMap<string, NonNullable<JobStep['role']>>;
   readonly linked: readonly LinkedFile[];
   /** False if notes that could not be checked may link to the other files. */
   readonly isProven: boolean;
@@ -38,20 +41,28 @@ export async function surveyDeletion(
 ): Promise<DeletionSurvey> {
   const names = new Map<string, KeyName>();
   const files = new Map<string, KeyName>();
-  const chosen = new Set<string>();
+  const roles = new Map<string, NonNullable<JobStep['role']>>();
   for (const item of items)
     for (const { contentType, ...name } of await listItemKeys(engine, item)) {
       names.set(keyId(name), name);
-      if (contentType === undefined || folderOf(item.key) !== item.key) chosen.add(keyId(name));
-      else if (mayBeAttachment(name.key, contentType)) files.set(keyId(name), name);
+      if (contentType === undefined || folderOf(item.key) !== item.key) roles.set(keyId(name), 'chosen');
+      else if (mayBeAttachment(name.key, contentType)) {
+        files.set(keyId(name), name);
+        if (isPicture(contentType) && !roles.has(keyId(name))) roles.set(keyId(name), 'picture');
+      }
     }
-  const candidates = [...files].flatMap(([id, name]) => (chosen.has(id) ? [] : name));
-  if (candidates.length === 0) return { names: [...names.values()], linked: [], isProven: true };
-  return { names: [...names.values()], ...(await links.linkedFromOutside(candidates, items, isPreview)) };
+  const candidates = [...files].flatMap(([id, name]) => (roles.get(id) === 'chosen' ? [] : name));
+  const listed = { names: [...names.values()], roles };
+  if (candidates.length === 0) return { ...listed, linked: [], isProven: true };
+  return { ...listed, ...(await links.linkedFromOutside(candidates, items, isPreview)) };
 }
 
 /** @throws ApiError `NOT_FOUND` if there is nothing to delete. */
-export async function deletionSteps(keys: Keys, { names, linked }: DeletionSurvey): Promise<readonly JobStep[]> {
+export async function deletionSteps(
+  keys: Keys,
+  { names, roles, linked }: DeletionSurvey,
+  withPictures: boolean,
+): Promise<readonly JobStep[]> {
   const targets = new Map<string, KeyName>();
   const taken = new Set<string>();
   await eachLimit(linked, UNSIZED_KEYS, async ({ file, note }) => {
@@ -67,7 +78,8 @@ export async function deletionSteps(keys: Keys, { names, linked }: DeletionSurve
   });
   return requireSome(names).map((from) => {
     const to = targets.get(keyId(from));
-    return to === undefined ? { from } : { from, to };
+    const role = withPictures ? roles.get(keyId(from)) : undefined;
+    return to === undefined ? { from, ...(role && { role }) } : { from, to };
   });
 }
 

@@ -30,7 +30,7 @@ import { findStep, runStep, type StepContext } from './key-steps.ts';
 import { type NamePorts, reversed, withNameEdits } from './name-fields.ts';
 import { type BulkPlan, type BulkState, type JobStep, planFile } from './plan.ts';
 
-export interface RunInit extends NamePorts {
+export interface RunInit extends NamePorts, Pick<StepContext, 'pictures'> {
   readonly scope: Scope;
   readonly links: Pick<Links, 'planRelink'>;
   readonly folderMoves: FolderMoves;
@@ -137,15 +137,19 @@ export class JobRun {
     }
   }
 
-  /** Files move while the folder's notes are live, so that the links of a note that is restored later lead to them. */
+  /**
+   * Files move while the folder's notes are live, so that the links of a note that is restored later lead to them.
+   * Pictures are deleted only while their notes are, or members would restore them.
+   */
   async #deleteOrUndelete(): Promise<void> {
     const { kind } = this.#context;
     const moves = this.#plan.steps.filter(({ to }) => to !== undefined);
-    const others = this.#plan.steps.filter(({ to }) => to === undefined);
-    if (kind === 'undeletion') await this.#runSteps(others);
+    const pictures = this.#plan.steps.filter(({ role }) => role === 'picture');
+    const others = this.#plan.steps.filter(({ to, role }) => to === undefined && role !== 'picture');
+    if (kind === 'undeletion') for (const steps of [pictures, others]) await this.#runSteps(steps);
     await this.#runSteps(moves);
     await this.#relink();
-    if (kind === 'deletion') await this.#runSteps(others);
+    if (kind === 'deletion') for (const steps of [others, pictures]) await this.#runSteps(steps);
   }
 
   async #stayed(): Promise<readonly KeyName[] | 'all'> {

@@ -6,6 +6,7 @@ import { ApiError } from '../../contract/api-error.ts';
 import type { JobRequest, KeyName } from '../../contract/index.ts';
 import { expiredVersions } from '../expiry/restored.ts';
 import { updateIdsAt } from '../ids/ids.ts';
+import { type NotePictures, withNoteId } from '../links/note-pictures.ts';
 import { isLive } from '../../base/formats/versions.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { hasCode } from '../../shared/reads.ts';
@@ -19,6 +20,7 @@ import type { KeyEngine } from '../../base/engine/steps.ts';
 export interface StepContext {
   readonly engine: KeyEngine;
   readonly ports: Keys;
+  readonly pictures: Pick<NotePictures, 'deleteWith'>;
   readonly kind: JobRequest['kind'];
   readonly isUndo: boolean;
   readonly optionsFor: (from: KeyName, to: KeyName) => MoveOptions;
@@ -39,7 +41,7 @@ export interface StepContext {
  * @throws ApiError if the key is left as it was.
  */
 export async function runStep(context: StepContext, step: JobStep): Promise<JobStep> {
-  const { from, to, versions = [], origin, restored } = step;
+  const { from, to, role, versions = [], origin } = step;
   const keys = context.ports;
   if (to !== undefined) {
     // The target is held too, because two moves onto one key would both find it free.
@@ -48,9 +50,11 @@ export async function runStep(context: StepContext, step: JobStep): Promise<JobS
       return finishMove(context, { ...step, to });
     });
   }
-  return keys.inTurn(from, () =>
-    context.kind === 'deletion' ? remove(context, from, restored) : undeleteVersions(context, from, versions, origin),
-  );
+  const revert = await keys.inTurn(from, () => {
+    if (context.kind !== 'deletion') return undeleteVersions(context, from, versions, origin);
+    return role === 'chosen' ? context.pictures.deleteWith(from, () => remove(context, step)) : remove(context, step);
+  });
+  return { ...revert, ...(role && { role }) };
 }
 
 /** Returns the step that reverts this one, if this one was made before a restart. */
@@ -135,8 +139,7 @@ async function reviveExpired(ports: Keys, source: KeyName, name: KeyName): Promi
 /** The returned step names no versions if the key was deleted before a restart. */
 async function remove(
   { ports, journal, startedAt, isResumed, onDeleted }: StepContext,
-  name: KeyName,
-  restored: readonly string[] | undefined,
+  { from: name, role, restored }: JobStep,
 ): Promise<JobStep> {
   const keys = ports;
   const { siblings, context } = await keys.read(name);
@@ -146,7 +149,8 @@ async function remove(
   const [version] = [...live, ...siblings];
   const origin = version && (await resolveRecordOrigin(ports, name, version));
   if (live.length > 0) await journal.append([entryOf(name, siblings, DELETION)]);
-  if (live.length > 0) await keys.write({ ...name, ...DELETION, context });
+  const id = role === 'picture' && { writeId: withNoteId(live) };
+  if (live.length > 0) await keys.write({ ...name, ...DELETION, context, ...id });
   else if (!isResumed) throw new ApiError('NOT_FOUND', t.phrase('noSuchRecord'));
   for (const { writtenAt } of live) onDeleted(writtenAt);
   return { from: name, versions: live.map(({ dot }) => dot), ...(origin !== undefined && { origin }) };

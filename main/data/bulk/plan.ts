@@ -16,6 +16,11 @@ export interface JobStep {
   readonly to?: KeyName;
   /** For an attachment, the index of its note's step. The file moves only if the note does. */
   readonly note?: number;
+  /**
+   * In a deletion with pictures, and its undo. A `chosen` key takes its pictures along if it is a note. A folder's
+   * `picture` is deleted after the notes, and returns if one of them does.
+   */
+  readonly role?: 'chosen' | 'picture';
   /** For an undeletion, the dots of the versions to restore. */
   readonly versions?: readonly string[];
   /** For an undeletion, the origin of the record. */
@@ -63,6 +68,7 @@ const steps = v.array(
     from: name,
     to: v.exactOptional(name),
     note: v.exactOptional(v.number()),
+    role: v.exactOptional(v.picklist(['chosen', 'picture'])),
     versions: texts,
     origin: v.exactOptional(v.string()),
     restored: texts,

@@ -34,6 +34,7 @@ import { historyWithin } from '../reads/within-grant.ts';
 import type { RestoreRequest, Restores } from './restore.ts';
 import type { WriteHost } from '../files/calls.ts';
 import type { LinksHost } from '../links/calls.ts';
+import type { NotePictures } from '../links/note-pictures.ts';
 import { putParams, recordApi } from '../records/calls.ts';
 import { restoreConflict } from '../undo/revert-merge.ts';
 import { deleteRecord, replacedHistory, restoreVersion, undelete, undeleteVersion } from './deletion.ts';
@@ -44,6 +45,7 @@ export interface RestoresHost {
     readonly jobs: Pick<Jobs, 'use'>;
     readonly moves: MovingKeys;
     readonly forwarder: Pick<Forwarder, 'follow'>;
+    readonly pictures: Pick<NotePictures, 'deleteWith'>;
   };
 }
 
@@ -114,7 +116,7 @@ export const HISTORY_CALLS = defineCalls<WriteHost & LinksHost & RestoresHost>()
       ownContext: optional(context),
     }),
     phone: true,
-    handle: (host, params) => deleteRecord(recordApi(host), params),
+    handle: (host, params) => host.session.pictures.deleteWith(params, () => deleteRecord(recordApi(host), params)),
   },
   undelete: {
     needs: 'editor',

@@ -5,6 +5,7 @@ import { createWriteId } from '../../../p2p/write-id.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { Api, KeyName, Params, ReadResult, Result, Sibling, UndeletedKey } from '../../contract/index.ts';
 import type { Links } from '../links/links.ts';
+import { revivalId } from '../links/returning-pictures.ts';
 import { hashOfParts } from '../../base/formats/versions.ts';
 import { expiredVersions } from '../expiry/restored.ts';
 import type { Engine } from '../../base/engine/engine.ts';
@@ -207,7 +208,7 @@ async function undeleteAttachments(api: Records, targets: readonly KeyName[]): P
       return undefined;
     const last = lastValue((await readHistory(api, name)).versions);
     const isAttachment = last !== null && isFile(last.file?.contentType ?? last.contentType);
-    return isAttachment ? writeOver(api, name, last, current) : undefined;
+    return isAttachment ? writeOver(api, name, last, current, revivalId(current.siblings)) : undefined;
   };
   const undeleted: UndeletedKey[] = [];
   for (const name of targets) {
@@ -217,12 +218,18 @@ async function undeleteAttachments(api: Records, targets: readonly KeyName[]): P
   return undeleted;
 }
 
-async function writeOver(api: Records, name: KeyName, version: Version, current: ReadResult): Promise<UndeletedKey> {
+async function writeOver(
+  api: Records,
+  name: KeyName,
+  version: Version,
+  current: ReadResult,
+  writeId = createWriteId('revive', randomUUID()),
+): Promise<UndeletedKey> {
   const { bucket, key } = name;
   const { value, encoding, contentType } = version;
   const replaced = current.context === '' ? {} : { context: current.context };
   const put = { bucket, key, value: value ?? '', encoding, contentType, ...replaced, fallback: true };
-  const { context, hereOnly } = await api.put({ ...put, writeId: createWriteId('revive', randomUUID()) });
+  const { context, hereOnly } = await api.put({ ...put, writeId });
   return { bucket, key, context, ...(hereOnly === true && { hereOnly }) };
 }
 

@@ -80,16 +80,17 @@ export class KeyRestorer {
     if (hasOnlyDepartures(now) && isListedLive) return { is: 'unknown' };
     const deleted = await this.#deletedSince(name, at, now, history);
     if (deleted === 'absent') return { is: 'unchanged' };
-    if (now.siblings.length === 1 && !now.siblings.every(isPlanned)) return { is: 'skipped' };
     const settings = this.#engine.bucketSettings(name.bucket);
-    if (isOnlyRelinkedSince(at, [...now.siblings, ...history.versions], settings)) return { is: 'unchanged' };
     const then = deleted ?? this.#stateAt(at, now.siblings, history, settings);
+    // This comes first, because a picture may have returned with its note since it was planned.
+    if (then !== 'unknown' && isSame(now.siblings, then)) return { is: 'unchanged' };
+    if (now.siblings.length === 1 && !now.siblings.every(isPlanned)) return { is: 'skipped' };
+    if (isOnlyRelinkedSince(at, [...now.siblings, ...history.versions], settings)) return { is: 'unchanged' };
     if (then === 'unknown') {
       const isConflict = now.siblings.length > 1;
       if (!isConflict) this.away.note({ away: history.silent });
       return { is: 'unknown' };
     }
-    if (isSame(now.siblings, then)) return { is: 'unchanged' };
     const past = then === 'absent' ? EMPTY_CONTEXT : await this.#marksFor(name, now, then);
     if (typeof past === 'string') return { is: past };
     return { is: 'changed', change: await this.#change(name, now, then, { dryRun, past, writeId }) };

@@ -76,6 +76,8 @@ interface LateLinksInit {
   readonly ports: Keys;
   readonly links: Pick<Links, 'scan' | 'resolve' | 'planRedirect'>;
   readonly linkWrites: WriteListeners;
+  /** Receives a note to which this device has added a link that leads nowhere. */
+  readonly onDeadLink: (note: KeyName) => void;
   readonly self: string;
 }
 
@@ -213,6 +215,7 @@ class LateLinks {
     if (origin === undefined) return;
     // A write must not scan a table.
     const { resolved } = await links.resolve({ note: name, targets }, { byTitle: false });
+    if (resolved.includes(null)) this.#init.onDeadLink(name);
     const mutations = [];
     for (const [at, { kind, target: written }] of targets.entries()) {
       const to = resolved[at];

@@ -338,12 +338,17 @@ export class Links {
     }, signal);
   }
 
-  /** Finds the files in or below each note's folder that no key outside `notes` links to. */
-  async findExclusiveAttachments(notes: readonly KeyName[]): Promise<Attachments> {
+  /**
+   * Finds the files in or below each note's folder that no key outside `notes` links to.
+   * @param deleted The last links of those notes that are deleted.
+   */
+  async findExclusiveAttachments(notes: readonly KeyName[], deleted: readonly KnownKey[] = []): Promise<Attachments> {
     const { off } = this.#switches;
     const complete = await this.#search.linkIndex().catchUp(MOVE_WAIT_MS);
     const graph = await this.#openGraph('proof', { off });
-    const files = await graph.query('attachments', await this.#withTargets(notes, complete), (all) => [notes, all]);
+    const live = await this.#withTargets(notes, complete);
+    const known = { ...live, keys: withOthers(live.keys, deleted) };
+    const files = await graph.query('attachments', known, (all) => [notes, all]);
     return { files, isProven: complete && graph.isWhole };
   }
 

@@ -3,6 +3,7 @@ import { test } from 'node:test';
 import { withLastChange } from '../../../p2p/index.ts';
 import {
   createImportUndoId,
+  createWithNoteFollowId,
   hasWriteId,
   isByUndo,
   isImportUndo,
@@ -28,7 +29,7 @@ const RELEASED: Record<Exclude<WriteKind, 'edit' | 'amend'>, readonly string[]> 
   ],
   vacate: [`moved-import-${HASH}`],
   move: [`moved-${HASH}`],
-  follow: [`followed-${HASH}`],
+  follow: [`followed-${HASH}`, createWithNoteFollowId(HASH)],
   relink: [`relinked-${HASH}`],
   revive: [
     `revived-${HASH}`,
@@ -45,6 +46,7 @@ const RELEASED: Record<Exclude<WriteKind, 'edit' | 'amend'>, readonly string[]> 
   sheetUndo: [`undo-sheet-${JOB}`, `undo-sheet-${JOB}-1`],
   undo: [`undo-${JOB}`, `undo-${JOB}-0`],
   erase: [`erased-${UUID}`],
+  withNote: [`with-note-${HASH}`, 'with-note-0123456789abcdef01234567'],
   count: [`counted-${HASH}`],
   ledger: [`ledger-${HASH}`],
   moveLog: [`log-${HASH}`],

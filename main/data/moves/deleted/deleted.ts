@@ -1,7 +1,7 @@
 /** Handles deletions that meet moves: carries them to the new key, and moves deleted records out of reused keys. */
 import { contextOfToken, covers, difference, EMPTY_CONTEXT, isExpiry, union, unionOf } from '../../../../p2p/index.ts';
 import type { CausalContext, EarlierVersion, KeyState, ReadSibling } from '../../../../p2p/index.ts';
-import { isByMember } from '../../../../p2p/write-id.ts';
+import { isByMember, isWithNote } from '../../../../p2p/write-id.ts';
 import { type Keys, mergesAutomatically } from '../../../base/engine/keys.ts';
 import { aligned, type Counted } from '../../../base/formats/aligning.ts';
 import { movementsIn } from '../../../base/formats/movements.ts';
@@ -222,7 +222,8 @@ async function deleteCopy(
     const token = await replaceVersions(keys, there, version, { id, past: over }, proof);
     marks = union(marks, contextOfToken(move.to.bucket, move.to.key, token));
   }
-  await replaceVersions(keys, there, isExpiry(sibling) ? sibling : DELETED_CONTENT, { id, past: marks }, proof);
+  const content = isExpiry(sibling) || isWithNote(sibling) ? sibling : DELETED_CONTENT;
+  await replaceVersions(keys, there, content, { id, past: marks }, proof);
   return 'deleted';
 }
 

@@ -1,6 +1,6 @@
 /** Describes the writes of moves. Write ids are deterministic, so a step that several members repeat is stored once. */
 import type { CausalContext, ReadSibling } from '../../../../p2p/index.ts';
-import { createWriteId, hasWriteId, writeKind } from '../../../../p2p/write-id.ts';
+import { createWithNoteFollowId, createWriteId, hasWriteId, isWithNote, writeKind } from '../../../../p2p/write-id.ts';
 import { MOVED_TYPE } from '../../../base/formats/values.ts';
 import { type Content, hashOfParts } from '../../../base/formats/versions.ts';
 
@@ -17,10 +17,13 @@ export interface Step {
 }
 
 /** The write id of a step, without the last change that a copy adds. */
-export function stepWriteId({ value, contentType, origin }: Content, id: Step['id'], kind?: Step['kind']): string {
+export function stepWriteId(content: Content | ReadSibling, id: Step['id'], kind?: Step['kind']): string {
+  const { value, contentType, origin } = content;
+  const hash = hashOfParts(...id, contentType, value);
   const usual = kind ?? (contentType === MOVED_TYPE ? 'move' : 'follow');
+  if (usual === 'follow' && 'writeId' in content && isWithNote(content)) return createWithNoteFollowId(hash);
   // A version that a user took out of a merge must not be merged automatically at another key either.
-  return createWriteId(origin === 'apart' ? 'apart' : usual, hashOfParts(...id, contentType, value));
+  return createWriteId(origin === 'apart' ? 'apart' : usual, hash);
 }
 
 /** Whether the step of this kind and id wrote the version. */

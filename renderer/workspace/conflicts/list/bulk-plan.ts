@@ -50,7 +50,8 @@ export function planMerge(summary: ConflictSummary | 'unavailable', person: stri
     const kept = merge === null && decision.kind !== 'existence' ? undefined : chosenCell(model, decision, choices);
     return { decision, kept, discarded: discardedValues(model, decision, kept) };
   });
-  return { row, write: { bucket: row.bucket, key: row.key, context: read.context, merge }, changes };
+  const write = { bucket: row.bucket, key: row.key, context: read.context, merge };
+  return { row, write: merge === null ? { ...write, withPictures: true } : write, changes };
 }
 
 /** The changes that the result lacks, each value once. An automatic result contains every change. */

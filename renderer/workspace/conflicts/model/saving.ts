@@ -90,7 +90,7 @@ export function writeMergedContent(
   writeId = newWriteId(),
 ): Promise<WriteResult> {
   const options = { ...name, writeId, fallback: true };
-  if (content === null) return api.delete({ ...options, context });
+  if (content === null) return api.delete({ ...options, context, withPictures: true });
   const { value, encoding, contentType } = content;
   return api.put({ ...options, value, encoding, contentType, ...(context !== '' && { context }) });
 }
