@@ -28,12 +28,9 @@
   let counted = $state.raw<KeyCount | null>(null);
   let remarks = $state.raw<readonly string[]>([]);
   const count = action(async () => {
-    const [all, effects] = await Promise.all([
-      countKeys(client, items),
-      findDeletionEffects({ client, isPhone }, items),
-    ]);
+    const effects = await findDeletionEffects({ client, isPhone }, items);
+    counted = await countKeys(client, items, effects.kept);
     remarks = effects.remarks;
-    counted = { ...all, count: Math.max(0, all.count - effects.kept) };
   });
   const remove = action(() => moves.delete(items));
   void count.run();

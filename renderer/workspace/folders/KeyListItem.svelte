@@ -57,6 +57,7 @@
         ? `${fileKindLabel(row.contentType) ?? kindLabel}, ${formatSize(row.size)}`
         : lines.of(row),
   );
+  const count = $derived(folder === null ? undefined : browser.subfolderCounts.of(folder));
   const local = $derived(localParts());
   const sum = $derived(row === null ? undefined : copies.of(row.key));
   const inConflict = $derived(
@@ -73,6 +74,10 @@
 
   $effect(() => {
     if (values !== undefined) void lines.loadColumns(app);
+  });
+
+  $effect(() => {
+    if (folder !== null) browser.subfolderCounts.update(folder, browser.rows);
   });
 
   /** While the row is rendered, fetch its copy count and its summary line. */
@@ -119,10 +124,10 @@
   {#if folder !== null}
     <span class="end fine-print">
       {#if local !== undefined}<local.LocalMark bucket={browser.bucket} {entry} />{/if}
-      {folder.keys}{folder.isSkipped ? '+' : ''}<span class="visually-hidden">{t('notesUnit')}</span><ChevronRight
-        size={14}
-        aria-hidden="true"
-      />
+      {#if count !== undefined}
+        {count}{folder.isSkipped ? '+' : ''}<span class="visually-hidden">{t('notesUnit')}</span>
+      {/if}
+      <ChevronRight size={14} aria-hidden="true" />
     </span>
   {:else if row !== null}
     <span class="end fine-print"><RelativeTime at={row.writtenAt} /></span>

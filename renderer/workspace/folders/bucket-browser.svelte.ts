@@ -21,6 +21,7 @@ import { parentOf } from '../../../main/shared/links/resolve.ts';
 import { NO_RECENT_ROWS, sortByChange, withRecentPage, type ListOrder, type RecentRows } from './list-order.ts';
 import { NOTHING_LISTED, withPage, type LoadedPages } from './loaded-pages.ts';
 import { NotePictures } from './note-pictures.ts';
+import { SubfolderCounts } from './subfolder-counts.svelte.ts';
 import { nextLimit, searchRows } from '../../client/search-rows.ts';
 import { pausableTimeout } from '../../ui/pause.ts';
 
@@ -43,6 +44,7 @@ type BrowserPorts = Pick<App, 'onEvent' | 'onReconnect' | 'firstPage'> & {
 
 export class BucketBrowser {
   readonly bucket: string;
+  readonly subfolderCounts: SubfolderCounts;
   readonly #app: BrowserPorts;
   readonly #unsubscribes: readonly Unsubscribe[];
 
@@ -95,6 +97,7 @@ export class BucketBrowser {
     this.#app = app;
     this.#order = order;
     this.bucket = bucket;
+    this.subfolderCounts = new SubfolderCounts(app.client, bucket);
     this.#pictures = this.#picturesOfNotes();
     this.#unsubscribes = [app.onEvent((event) => this.#onEvent(event)), app.onReconnect(() => void this.#readAgain())];
     void this.reload();
@@ -222,6 +225,11 @@ export class BucketBrowser {
   findMore(): Promise<void> {
     this.#expanded = { search: this.search, limit: nextLimit(this.hitsLimit) };
     return this.#findWords();
+  }
+
+  /** The loaded rows, also those in subfolders. */
+  get rows(): readonly KeyRow[] {
+    return this.#read.rows;
   }
 
   get next(): string | undefined {

@@ -10,20 +10,20 @@ interface Ports {
 
 export interface DeletionEffects {
   /** The files that move instead of going to the Trash. */
-  readonly kept: number;
+  readonly kept: DeletionPreview['kept'];
   readonly remarks: readonly string[];
 }
 
 /** Never rejects, because a failed check must not prevent a deletion. */
 export async function findDeletionEffects(ports: Ports, items: readonly Movable[]): Promise<DeletionEffects> {
-  if (!items.some(({ isFolder }) => isFolder)) return { kept: 0, remarks: [] };
+  if (!items.some(({ isFolder }) => isFolder)) return { kept: [], remarks: [] };
   const params = { items: items.map(({ bucket, key, isFolder }) => ({ bucket, key, folder: isFolder })) };
   const [{ kept, linksIncomplete }, onDisk] = await Promise.all([
-    ports.client.previewDeletion(params).catch((): DeletionPreview => ({ kept: 0, linksIncomplete: true })),
+    ports.client.previewDeletion(params).catch((): DeletionPreview => ({ kept: [], linksIncomplete: true })),
     describeMirrors(ports, items),
   ]);
   const remarks = [
-    ...(kept > 0 ? [t('deleteKeepsFiles', { count: kept })] : []),
+    ...(kept.length > 0 ? [t('deleteKeepsFiles', { count: kept.length })] : []),
     ...(linksIncomplete ? [t('deleteUnchecked')] : []),
     ...onDisk,
   ];

@@ -1,6 +1,6 @@
 /**
- * Finds the pictures that a note or record in the same folder embeds, so that the list can hide them. This is derived
- * from the notes' contents, so a picture is listed again once it is removed from its note.
+ * Finds the pictures that a note or record in the same folder embeds, so that lists can hide them and counts can omit
+ * them. This is derived from the notes' contents, so a picture is listed again once it is removed from its note.
  */
 import type { Api, KeyRow, WrittenTarget } from '../../../main/contract/index.ts';
 import { isPicture } from '../../content/files/kinds.ts';
@@ -10,6 +10,7 @@ import { oneAtATime } from '../../ui/one-at-a-time.ts';
 import { folderTitles } from '../../client/folder-names.ts';
 
 type Row = Pick<KeyRow, 'key' | 'contentType' | 'writtenAt'>;
+type Targets = readonly WrittenTarget[];
 
 const AT_ONCE_MAX = 64;
 /** In a larger folder, only the first notes are checked. */
@@ -19,17 +20,30 @@ const HIDE_UNCHECKED_MS = 1_000;
 /** A new picture stays hidden for this long, because its note is saved shortly after it. */
 const NEW_PICTURE_MS = 3_000;
 
-export interface NotePicturesInit {
+interface SummaryPorts {
   readonly api: Pick<Api, 'summaries'>;
   readonly bucket: string;
+}
+
+export interface NotePicturesInit extends SummaryPorts {
   /** Called when the results of `has` may have changed. */
   readonly onChange: () => void;
+}
+
+/** Counts the pictures among a folder's rows that a note or record among them embeds. */
+export async function countNotePictures(init: SummaryPorts, rows: readonly Row[]): Promise<number> {
+  const pictures = rows.filter(({ contentType }) => isPicture(contentType)).map(({ key }) => key);
+  const notes = pictures.length === 0 ? [] : rows.filter(mayEmbed);
+  const targets: (readonly [string, Targets])[] = [];
+  for (let from = 0; from < notes.length; from += AT_ONCE_MAX)
+    targets.push(...(await fetchTargets(init, notes.slice(from, from + AT_ONCE_MAX))));
+  return findEmbedded(init.bucket, pictures, targets).size;
 }
 
 export class NotePictures {
   readonly #init: NotePicturesInit;
   /** The pictures that each note embeds. A changed note keeps its old entry until the new one is loaded. */
-  readonly #shown = new Map<string, { readonly writtenAt: string; readonly targets: readonly WrittenTarget[] }>();
+  readonly #shown = new Map<string, { readonly writtenAt: string; readonly targets: Targets }>();
   /** Recently added pictures, which may belong to a note that is not saved yet. */
   readonly #new = new Set<string>();
   readonly #timers = new Set<ReturnType<typeof setTimeout>>();
@@ -83,38 +97,27 @@ export class NotePictures {
     if (this.#pictures.size === 0 && pictures.size > 0)
       this.#after(HIDE_UNCHECKED_MS, () => (this.#hidesUnchecked = false));
     this.#pictures = pictures;
-    const hasPictures = ({ contentType }: Row): boolean => ['Note', 'Record'].includes(recordKindOf(contentType));
-    this.#notes = this.#pictures.size === 0 ? [] : rows.filter(hasPictures).slice(0, NOTES_MAX);
+    this.#notes = this.#pictures.size === 0 ? [] : rows.filter(mayEmbed).slice(0, NOTES_MAX);
     this.#settle();
     if (this.#pictures.size > 0) void this.#fetch();
   }
 
   readonly #fetch = oneAtATime(async () => {
-    const { api, bucket, onChange } = this.#init;
     const unasked = (): readonly Row[] =>
       this.#notes.filter(({ key, writtenAt }) => this.#shown.get(key)?.writtenAt !== writtenAt).slice(0, AT_ONCE_MAX);
     for (let asked = unasked(); asked.length > 0; asked = unasked()) {
-      const { summaries } = await api
-        .summaries({ bucket, keys: asked.map(({ key }) => key) })
-        .catch(() => ({ summaries: [] }));
-      const found = new Map(summaries.map(({ key, pictures = [] }) => [key, pictures]));
+      const found = await fetchTargets(this.#init, asked);
       for (const { key, writtenAt } of asked)
         this.#shown.set(key, { writtenAt, targets: found.get(key) ?? this.#shown.get(key)?.targets ?? [] });
     }
     this.#known = this.#pictures;
     this.#settle();
-    onChange();
+    this.#init.onChange();
   });
 
   #settle(): void {
-    const { bucket } = this.#init;
-    const pictures = { ...catalogueOf([...this.#pictures].map((key) => ({ bucket, key }))), folders: folderTitles() };
-    const embedded = this.#notes.flatMap(({ key }) =>
-      (this.#shown.get(key)?.targets ?? []).flatMap(
-        (target) => resolveWrittenTarget(target, { bucket, key }, pictures) ?? [],
-      ),
-    );
-    this.#inNotes = new Set(embedded.filter((name) => name.bucket === bucket).map(({ key }) => key));
+    const targets = this.#notes.map(({ key }) => [key, this.#shown.get(key)?.targets ?? []] as const);
+    this.#inNotes = findEmbedded(this.#init.bucket, [...this.#pictures], targets);
   }
 
   #after(ms: number, change: () => void): void {
@@ -125,4 +128,28 @@ export class NotePictures {
     }, ms);
     this.#timers.add(timer);
   }
+}
+
+function mayEmbed({ contentType }: Row): boolean {
+  return ['Note', 'Record'].includes(recordKindOf(contentType));
+}
+
+/** What each note embeds, by its key. A note that cannot be read is left out. */
+async function fetchTargets({ api, bucket }: SummaryPorts, notes: readonly Row[]): Promise<Map<string, Targets>> {
+  const { summaries } = await api
+    .summaries({ bucket, keys: notes.map(({ key }) => key) })
+    .catch(() => ({ summaries: [] }));
+  return new Map(summaries.map(({ key, pictures = [] }) => [key, pictures]));
+}
+
+function findEmbedded(
+  bucket: string,
+  pictures: readonly string[],
+  notes: readonly (readonly [key: string, targets: Targets])[],
+): ReadonlySet<string> {
+  const catalogue = { ...catalogueOf(pictures.map((key) => ({ bucket, key }))), folders: folderTitles() };
+  const embedded = notes.flatMap(([key, targets]) =>
+    targets.flatMap((target) => resolveWrittenTarget(target, { bucket, key }, catalogue) ?? []),
+  );
+  return new Set(embedded.filter((name) => name.bucket === bucket).map(({ key }) => key));
 }
