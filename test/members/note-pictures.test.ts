@@ -10,6 +10,7 @@ const TYPES: Record<string, string> = { md: 'text/markdown', png: 'image/png', p
 const ROOF = '![](roof.png)\n\nLeaks';
 
 const at = (key: string) => ({ bucket, key });
+const inWindow = (key: string) => ({ ...at(key), withPictures: true });
 const finish = (device: Device, { id }: { readonly id: string }) => device.call('awaitJob', { id });
 
 /** Replaces what the device sees under the key. */
@@ -62,7 +63,7 @@ test('a note takes only the pictures that nothing else links to', TIMEOUT, async
   await save(ada, 'Tile', '{"photo":"![](cell.png)"}');
   const staying = ['Tile', 'cell.png', 'loose.png', 'offer.pdf'];
 
-  await ada.call('deleteRecord', at('Roof.md'));
+  await ada.call('deleteRecord', inWindow('Roof.md'));
   await assertSettles(team, ben, [...staying, 'shared.png']);
   await ben.call('undelete', at('Roof.md'));
   await assertSettles(team, ada, ['Roof.md', ...staying, 'roof.png', 'shared.png']);
@@ -94,7 +95,7 @@ test('an undo returns only the pictures that went with the note', TIMEOUT, async
   const text = `${ROOF} ![](unwanted.png)`;
   for (const key of ['roof.png', 'unwanted.png']) await save(ada, key);
   await save(ada, 'Roof.md', text);
-  await ada.call('deleteRecord', at('unwanted.png'));
+  await ada.call('deleteRecord', inWindow('unwanted.png'));
   const { context } = await ada.call('get', at('Roof.md'));
   await ada.call('delete', { ...at('Roof.md'), context, withPictures: true });
   await assertSettles(team, ada, []);
@@ -104,7 +105,7 @@ test('an undo returns only the pictures that went with the note', TIMEOUT, async
 
 test('a new note gets a deleted note’s picture by linking to it, and not by its title', TIMEOUT, async (t) => {
   const { team, ada, ben } = await withRoof(t);
-  await ada.call('deleteRecord', at('Roof.md'));
+  await ada.call('deleteRecord', inWindow('Roof.md'));
   await assertSettles(team, ben, []);
   await ben.call('put', { ...at('Roof.md'), value: 'New', encoding: 'utf8', contentType: 'text/markdown' });
   await assertSettles(team, ada, ['Roof.md']);
@@ -127,7 +128,7 @@ for (const [title, change, expected] of [
     await team.pass(30_000);
     await save(ada, 'gutter.png');
     await save(ada, 'Roof.md', `![](gutter.png)\n\n${ROOF}`);
-    await ada.call('deleteRecord', at('Roof.md'));
+    await ada.call('deleteRecord', inWindow('Roof.md'));
     await assertSettles(team, ada, []);
     await change(ben);
     await team.heal();
@@ -154,7 +155,7 @@ test('a note that survives the deletion of its folder keeps its pictures', TIMEO
 // @tier ci
 test('a crash right after the deletion leaves no picture behind', TIMEOUT, async (t) => {
   const { team, ada } = await withRoof(t);
-  await team.run(ada.member.dispatch.call('deleteRecord', at('Roof.md')).then(() => void ada.store.close()));
+  await team.run(ada.member.dispatch.call('deleteRecord', inWindow('Roof.md')).then(() => void ada.store.close()));
   await ada.crash();
   await ada.start();
   await assertSettles(team, ada, []);
@@ -177,7 +178,7 @@ test('with more members than copies, pictures go only on the owners’ word', TI
 
   await team.separate([ada, ben]);
   await team.pass(30_000);
-  await ada.call('deleteRecord', at('c.md'));
+  await ada.call('deleteRecord', inWindow('c.md'));
   await team.pass(30_000);
   await team.heal();
   await assertSettles(team, cy, ['a.png', 'c.png']);
@@ -192,7 +193,7 @@ for (const isEdited of [false, true])
       const { team, ada, ben } = await withRoof(t, 'old/');
       await team.separate([ada], [ben]);
       await team.pass(30_000);
-      await ada.call('deleteRecord', at('old/Roof.md'));
+      await ada.call('deleteRecord', inWindow('old/Roof.md'));
       await ben.call('move', { from: at('old/'), to: at('new/'), folder: true });
       if (isEdited) await save(ben, 'new/Roof.md', `${ROOF} again`);
       await team.heal();
@@ -208,7 +209,7 @@ test('a restore to an earlier time returns a note’s pictures, also large ones'
   const manifest = await storeLargeFile(team, ada, at('scan.png'), bytes, 'image/png');
   const earlier = new Date(team.clock.wallMs()).toISOString();
   await team.pass(1_000);
-  await ada.call('deleteRecord', at('Roof.md'));
+  await ada.call('deleteRecord', inWindow('Roof.md'));
   await assertSettles(team, ben, []);
   const preview = await finish(ben, await ben.call('previewRestore', { bucket, at: earlier }));
   await ben.call('restoreBucket', { bucket, at: earlier, prefix: 'Roof' });
@@ -222,7 +223,7 @@ test('a restore to an earlier time returns a note’s pictures, also large ones'
 test('a merge that chooses the deletion takes the pictures again', TIMEOUT, async (t) => {
   const { team, ada, ben } = await withRoof(t);
   const { context: base } = await ben.call('get', at('Roof.md'));
-  await ada.call('deleteRecord', at('Roof.md'));
+  await ada.call('deleteRecord', inWindow('Roof.md'));
   await assertSettles(team, ada, []);
   const edit = { value: `${ROOF} again`, encoding: 'utf8', contentType: 'text/markdown', context: base } as const;
   await ben.call('put', { ...at('Roof.md'), ...edit });

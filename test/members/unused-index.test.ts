@@ -253,7 +253,7 @@ test('queries fail until the index is built, also after a restart', TIMEOUT, asy
     ['task'],
     ['task'],
     true,
-    { kept: 1 },
+    { kept: [at('files/plan.png')] },
   ]);
 });
 

@@ -39,16 +39,15 @@ export interface HistoryCalls {
   restoreChanges: (params: { readonly id: string }) => { readonly changes: readonly RestoreChange[] };
   /** Starts writing the changes of a preview. Keys that were written since the preview are skipped. */
   runRestore: (params: { readonly id: string }) => Job;
-  /**
-   * Reads and deletes a record, with the offline fallback. The pictures that only this note links to follow it to the
-   * Trash. `replaced` is absent if only `seen` was deleted.
-   */
+  /** Reads and deletes a record, with the offline fallback. `replaced` is absent if only `seen` was deleted. */
   deleteRecord: (
     params: KeyName & {
       /** The versions that the user saw. Later versions by others survive. */
       readonly seen?: { readonly context: string; readonly dots: readonly string[] };
       /** The context of the client's own last write to the key. The deletion also replaces that write. */
       readonly ownContext?: string;
+      /** As in `startDeletion`. */
+      readonly withPictures?: boolean;
     },
   ) => { readonly write: WriteResult; readonly replaced?: ReadResult };
   /**

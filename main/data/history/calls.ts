@@ -114,9 +114,13 @@ export const HISTORY_CALLS = defineCalls<WriteHost & LinksHost & RestoresHost>()
       ...keyName,
       seen: optional(v.strictObject({ context, dots: v.array(dot) })),
       ownContext: optional(context),
+      withPictures: optionalFlag,
     }),
     phone: true,
-    handle: (host, params) => host.session.pictures.deleteWith(params, () => deleteRecord(recordApi(host), params)),
+    handle(host, params) {
+      const remove = () => deleteRecord(recordApi(host), params);
+      return params.withPictures === true ? host.session.pictures.deleteWith(params, remove) : remove();
+    },
   },
   undelete: {
     needs: 'editor',

@@ -83,7 +83,7 @@ export class KeyRestorer {
     const settings = this.#engine.bucketSettings(name.bucket);
     const then = deleted ?? this.#stateAt(at, now.siblings, history, settings);
     // This comes first, because a picture may have returned with its note since it was planned.
-    if (then !== 'unknown' && isSame(now.siblings, then)) return { is: 'unchanged' };
+    if (isSame(now.siblings, then)) return { is: 'unchanged' };
     if (now.siblings.length === 1 && !now.siblings.every(isPlanned)) return { is: 'skipped' };
     if (isOnlyRelinkedSince(at, [...now.siblings, ...history.versions], settings)) return { is: 'unchanged' };
     if (then === 'unknown') {
@@ -270,8 +270,9 @@ function lastCopyOf(version: TrailVersion, newestFirst: readonly TrailVersion[])
   );
 }
 
-function isSame(siblings: readonly Version[], then: Pick<Version, 'value' | 'contentType'> | 'absent'): boolean {
+function isSame(siblings: readonly Version[], then: Then): boolean {
   const [now, ...others] = siblings;
+  if (then === 'unknown') return false;
   if (then === 'absent') return siblings.every(({ value }) => value === undefined);
   if (now === undefined || others.length > 0 || now.contentType !== then.contentType) return false;
   return now.value === then.value || hasSameValue(now, then);

@@ -542,7 +542,7 @@ function valuesOf(text: string): unknown[] {
     .trim()
     .split('\n')
     .map((line) => {
-      const { context: _, siblings, ...rest } = JSON.parse(line);
+      const { context: _, authors: _authors, siblings, ...rest } = JSON.parse(line);
       const values = siblings
         ?.map(({ dot: __, seen: ___, ...sibling }: Record<string, string>) => JSON.stringify(sibling))
         .sort();

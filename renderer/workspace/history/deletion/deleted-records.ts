@@ -42,6 +42,7 @@ export async function deleteSeen(
     ...(seen !== null &&
       seen.context !== '' && { seen: { context: seen.context, dots: seen.siblings.map(({ dot }) => dot) } }),
     ...(ownContext !== undefined && { ownContext }),
+    withPictures: true,
   });
   moves.abandon(name);
   return { name, was: replaced.siblings, undo: undoOf(name, replaced, { context: write.context, value: null }) };
