@@ -46,6 +46,8 @@ export interface HistoryCalls {
       readonly seen?: { readonly context: string; readonly dots: readonly string[] };
       /** The context of the client's own last write to the key. The deletion also replaces that write. */
       readonly ownContext?: string;
+      /** As in `startDeletion`. */
+      readonly withPictures?: boolean;
     },
   ) => { readonly write: WriteResult; readonly replaced?: ReadResult };
   /**

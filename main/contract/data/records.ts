@@ -32,7 +32,16 @@ export interface RecordCalls {
       },
   ) => WriteResult;
   /** Needs `context` or a condition. */
-  delete: (params: KeyName & WriteOptions & Conditions & Widening & { readonly context?: string }) => WriteResult;
+  delete: (
+    params: KeyName &
+      WriteOptions &
+      Conditions &
+      Widening & {
+        readonly context?: string;
+        /** As in `startDeletion`. */
+        readonly withPictures?: boolean;
+      },
+  ) => WriteResult;
   /** Writes, deletes and then reads up to 1,000 keys. Not atomic: each key has the result of a single request. */
   batch: (params: BatchParams) => BatchResult;
   /** Lists keys in the order of their bytes. A page may be short or empty and still have `next`. */

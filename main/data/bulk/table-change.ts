@@ -19,6 +19,7 @@ import { t } from '../../shared/messages/errors.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { dotOf, isLive } from '../../base/formats/versions.ts';
 import { splitNonEmptyLines } from '../../base/runtime/data-files.ts';
+import type { NotePictures } from '../links/note-pictures.ts';
 import { withCounts } from '../reads/get.ts';
 import { fieldPatches, meetsCondition, parseRecord, parseSoleRecord, withChanges } from '../records/patch.ts';
 import { RowAppender } from '../row-order/appender.ts';
@@ -42,6 +43,7 @@ export const recordChange = v.union([
     bucket: optional(bucketName),
     context,
     merge: v.nullable(v.strictObject({ value: v.string(), encoding: v.picklist(['utf8', 'base64']), contentType })),
+    withPictures: optional(v.boolean()),
   }),
 ]);
 
@@ -50,6 +52,9 @@ export const TABLE_CHANGE_STATE = v.object({ ...tally.entries, bucket: v.string(
 const inputLine = v.pipe(v.string(), v.parseJson(), recordChange);
 
 export type TableChangeState = v.InferOutput<typeof TABLE_CHANGE_STATE>;
+
+/** Only a merge that deletes a note needs `pictures`. */
+type ChangePorts = UndoPorts & { readonly pictures?: Pick<NotePictures, 'deleteWith'> };
 
 /** A write, an error, or both if only some of the record's fields change. */
 interface Plan {
@@ -60,7 +65,7 @@ interface Plan {
 const INPUT_FILE = 'records.jsonl';
 export const NO_TABLE_CHANGE_TALLY = { ...NO_PROGRESS, changed: 0, hereOnly: 0, conflicted: 0 };
 
-export function tableChangeKind(ports: UndoPorts): JobKind<TableChangeState> {
+export function tableChangeKind(ports: ChangePorts): JobKind<TableChangeState> {
   return {
     name: 'table-change',
     version: 3,
@@ -102,7 +107,7 @@ export async function writeRecords(
 
 /** With `skipsChanged`, a record that no longer is as its change expects counts as done. */
 export async function changeRecords(
-  { engine, files, log }: UndoPorts,
+  { engine, files, log, pictures }: ChangePorts,
   job: SteppedJob & Pick<Job<TableChangeState>, 'id' | 'state' | 'scratch' | 'signal' | 'report'>,
   { skipsChanged = false } = {},
 ): Promise<void> {
@@ -136,7 +141,9 @@ export async function changeRecords(
     let { changed, hereOnly, conflicted } = progress;
     const attempts = group.map(async (input, index): Promise<'done' | KeyFailure> => {
       try {
-        const { isWritten, outcome, error } = await keys.inTurn(input.name, () => apply(input, progress.done + index));
+        const run = (): Promise<Applied> => keys.inTurn(input.name, () => apply(input, progress.done + index));
+        const takesPictures = pictures !== undefined && 'merge' in input.change && input.change.withPictures === true;
+        const { isWritten, outcome, error } = await (takesPictures ? pictures.deleteWith(input.name, run) : run());
         changed += Number(isWritten);
         hereOnly += Number(outcome?.hereOnly === true);
         conflicted += Number(outcome !== undefined && outcome.siblings > 1);

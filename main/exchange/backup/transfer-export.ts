@@ -30,6 +30,7 @@ import { OfflineDeviceCollector } from '../../base/engine/away.ts';
 import { doubtAboutBuckets } from '../../base/engine/unheard.ts';
 import { NoteWalk } from '../../data/moves/index.ts';
 import { keptLines, type KeptSource } from './kept-lines.ts';
+import { LineAuthors } from './line-authors.ts';
 import {
   type ExportedKey,
   type ExportLine,
@@ -145,6 +146,7 @@ async function* bucketLines(
   const includes = ({ bucket }: KeyName): boolean => isTeam || names.includes(bucket);
   const notes = new NoteWalk(engine, { read, includes, acceptsStale, replacesEarlier: true });
   const identity = new LineIdentity(batched, settings);
+  const authors = new LineAuthors(engine, isTeam ? engine.members().map(({ record }) => record.member) : []);
   const ofParts = settings.get(PARTS_BUCKET);
   /** Only an export with files or quotas includes the settings of the parts bucket, before the first of them. */
   const partsSettings: ExportLine[] =
@@ -152,7 +154,8 @@ async function* bucketLines(
   async function* streamKeyLines(name: KeyName, found: ExportedKey): AsyncGenerator<ExportLine, void> {
     for await (const line of keyLines(name, found, read, reading)) {
       if (line.kind === 'part') yield* partsSettings.splice(0);
-      yield name.bucket === COLUMNS_BUCKET ? { ...line, kind: 'settings' } : line;
+      const text = line.kind === 'part' ? line.text : authors.addTo(line.text, [found, ...(found.related ?? [])]);
+      yield { ...line, text, ...(name.bucket === COLUMNS_BUCKET && { kind: 'settings' }) };
     }
   }
   function* firstLines(

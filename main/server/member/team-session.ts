@@ -50,6 +50,8 @@ import { NoticeSender } from '../../data/inbox/notice-sender.ts';
 import { followLateLinks, type WriteListeners } from '../../data/links/late-links.ts';
 import { readRowTitles } from '../../data/queries/row-titles.ts';
 import { Links } from '../../data/links/links.ts';
+import { NotePictures } from '../../data/links/note-pictures.ts';
+import { returnPictures } from '../../data/links/returning-pictures.ts';
 import type { Reminders } from '../../data/reminders/reminders.ts';
 import { startReminders } from '../../data/reminders/start.ts';
 import { IndexUse } from '../../data/search/index-use.ts';
@@ -91,6 +93,7 @@ export interface TeamSession extends OpenTeam {
   readonly switches: SearchSwitches;
   readonly indexQueries: IndexQueries;
   readonly links: Links;
+  readonly pictures: NotePictures;
   readonly listings: Listings;
   readonly ringSearch: RingSearch;
   readonly people: People;
@@ -207,8 +210,10 @@ async function startRecords(scope: Scope, parts: WithEngines) {
     readTitles: (bucket) => readRowTitles({ engine, rows }, bucket),
   });
   completeLateEdits(scope, { engine, ports: moves, links, search, moves: folderMoves });
-  followLateLinks(scope, { engine, store, self, ports: moves, links, linkWrites });
+  const onDeadLink = await returnPictures(scope, { engine, store, keys: moves, links, search, self });
+  followLateLinks(scope, { engine, store, self, ports: moves, links, linkWrites, onDeadLink });
   separateRivalFiles(scope, { engine, store, self, ports: moves, links });
+  const pictures = await NotePictures.open(scope, { engine, store, keys: moves, links });
   const listings = openListings(search, indexQueries);
   const ringSearch = openRingSearch(search, indexQueries);
   return {
@@ -222,6 +227,7 @@ async function startRecords(scope: Scope, parts: WithEngines) {
     merging,
     rows,
     links,
+    pictures,
     listings,
     ringSearch,
   };
@@ -230,7 +236,7 @@ async function startRecords(scope: Scope, parts: WithEngines) {
 /** The operations that continue after a restart. */
 async function startJobs(scope: Scope, parts: WithRecords, backups: BackupSources, checked: ReadonlySet<string>) {
   const { device, marking: engine, withLocalCopies, network, level, folderMoves } = parts;
-  const { files, search, portsOf, moves, rows, links, roomBytes, switches } = parts;
+  const { files, search, portsOf, moves, rows, links, pictures, roomBytes, switches } = parts;
   const jobs = new Jobs(scope, {
     ...device,
     checked,
@@ -242,10 +248,10 @@ async function startJobs(scope: Scope, parts: WithRecords, backups: BackupSource
   const movePorts = { ...device, engine, portsOf, links };
   const forwarder = await Forwarder.open(scope, { ...movePorts, search, moves: folderMoves, level });
   const propertyPorts = { switches, quotas: files.folders };
-  const bulk = await startBulk(scope, { ...movePorts, jobs, rows, folderMoves, forwarder, ...propertyPorts });
+  const bulk = await startBulk(scope, { ...movePorts, jobs, rows, pictures, folderMoves, forwarder, ...propertyPorts });
   const expiry = { ...device, engine, links };
   const undoPorts = { engine: withLocalCopies, files, links, log: scope.log };
-  const tableChanges = await jobs.open(tableChangeKind(undoPorts));
+  const tableChanges = await jobs.open(tableChangeKind({ ...undoPorts, pictures }));
   const choiceRenames = await openChoiceRenames(jobs, undoPorts);
   const keepBothJobs = await jobs.open(keepBothKind({ ...undoPorts, moves }));
   const sheets = await jobs.open(sheetImportKind({ ...undoPorts, rows, moves, folderMoves }));
