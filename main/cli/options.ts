@@ -23,7 +23,7 @@ export const OPTIONS = {
   'code-page': { value: 'N', help: 'Read file names in a zip with this code page, such as 850' },
   'header-row': { value: 'N', help: 'Read the headings from this row, or 0 for none' },
   separator: { value: 'CHAR', help: 'Split cells at this character, or "tab"' },
-  'total-row': { value: 'skip|keep', help: 'Skip or keep a last row that looks like a total' },
+  'total-row': { value: 'skip|keep', help: 'Skip or keep rows that look like totals or subtotals' },
   'quoted-rows': { value: 'split|keep', help: 'Split or keep rows that are quoted as a whole' },
   'on-conflict': { value: 'keep|overwrite', help: 'Keep or overwrite values that may be newer than those in the file' },
   'edited-numbers': { value: 'point|comma', help: 'Read edited numbers such as 1,125 with this decimal mark' },
