@@ -114,16 +114,18 @@ export class NoteConflict {
 
   /**
    * Merges the versions that are shown, with the typing that has been added to the one on screen.
-   * @returns false if saving that typing has reopened a question, or has brought a version that was not shown.
+   * @returns false if saving that typing has reopened a question or reset a choice, or if another version is new.
    */
   async save(): Promise<boolean> {
     const entry = this.#entry;
+    // The marks can follow newer versions while the typing is being saved.
+    const [others, choices] = [this.#otherDots(), this.#choiceCount()];
     if (!this.#hasTyping()) await this.#write();
     else if (await entry.settle()) {
-      const others = this.#otherDots();
       await entry.refresh();
       await this.follow();
-      if (this.#hasTyping() || this.#otherDots() !== others || !this.merge.canSave) return false;
+      const isAsShown = this.#otherDots() === others && this.#choiceCount() === choices;
+      if (this.#hasTyping() || !isAsShown || !this.merge.canSave) return false;
       await this.#write();
     }
     return true;
@@ -147,6 +149,10 @@ export class NoteConflict {
       .filter((dot) => dot !== this.#ownDot)
       .sort()
       .join(' ');
+  }
+
+  #choiceCount(): number {
+    return Object.keys(this.merge.resolution.choices).length;
   }
 
   #markOf(decision: Decision): Mark | undefined {

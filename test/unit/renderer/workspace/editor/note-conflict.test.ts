@@ -132,6 +132,31 @@ for (const isTyping of [false, true])
     assert.ok(api.values().includes(late));
   });
 
+test('a version that is first drawn while Merge saves the typing stops the merge', async (context) => {
+  const { conflict, entry, api, choose, root, tell, holdWrites } = await openConflict(context, MINE, [THEIRS]);
+  const late = BASE.replace('The end', 'Fin');
+  choose('Friday');
+  entry.edit(MINE.replace('Posters', 'Big posters'), 'source', true);
+  api.intrude(late, root);
+  await tell();
+  const release = holdWrites();
+  const merged = conflict.save();
+  await conflict.follow();
+  await release();
+  assert.equal(await merged, false);
+  assert.ok(api.values().includes(late));
+});
+
+test('typing that resets a rejected suggestion stops the merge', async (context) => {
+  const other = BASE.replace('Monday', 'Friday').replace('- Ladder\n', '- Ladder\n- Coffee\n');
+  const { conflict, entry, api, choose } = await openConflict(context, MINE, [other]);
+  choose('Friday');
+  conflict.merge.choose([...conflict.marks.keys()].at(-1) ?? '', { take: 'base' });
+  entry.edit(MINE.replace('- Ladder\n', '- Ladder\n- Tea\n'), 'source', true);
+  assert.equal(await conflict.save(), false);
+  assert.deepEqual(api.values(), [other, entry.text]);
+});
+
 test('a further version reopens only the passages that it changes', async (context) => {
   const { conflict, api, choose, tell, root } = await openConflict(context, MINE, [THEIRS]);
   choose('Friday');
