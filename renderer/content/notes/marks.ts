@@ -10,6 +10,7 @@ import type { SyntaxNodeRef } from '@lezer/common';
 import { visible, visibleText } from '../../../main/shared/visible.ts';
 import { decodeEntitiesAndEscapes } from '../../../main/shared/links/entities.ts';
 import { calloutOf, type Callout } from './callouts.ts';
+import { revealedRanges, type RevealedRange } from './hides-markup.ts';
 import { lineSyntaxOf, type LeadPart, type LineSyntax } from './line-syntax.ts';
 import type { DrawParts } from './draw.ts';
 import { linkOfSyntaxNode, pictureOf } from '../../../main/shared/links/link-at.ts';
@@ -55,23 +56,31 @@ export function pageDecorations(shown: Shown): DecorationSet {
   const { state } = shown;
   const first = state.doc.lineAt(shown.from).number;
   const last = state.doc.lineAt(shown.to).number;
-  const page = new Page(shown, frontMatterEnd(state.sliceDoc(0, FRONT_MATTER_CHARS_MAX)));
+  const revealed = state.facet(revealedRanges).filter(({ from, to }) => from <= shown.to && to >= shown.from);
+  const page = new Page(shown, frontMatterEnd(state.sliceDoc(0, FRONT_MATTER_CHARS_MAX)), revealed);
   for (let number = first; number <= last; number += 1) page.drawLine(number);
   syntaxTree(state).iterate({ from: shown.from, to: shown.to, enter: (node) => page.drawSpan(node) });
-  return Decoration.set(page.drawn, true);
+  const hidesChange = ({ from, to, value }: Range<Decoration>): boolean =>
+    value.point && from < to && revealed.some((range) => range.isInline && range.from < to && from < range.to);
+  return Decoration.set(
+    page.drawn.filter((range) => !hidesChange(range)),
+    true,
+  );
 }
 
 class Page {
   readonly drawn: Range<Decoration>[] = [];
   readonly #shown: Shown;
   readonly #frontEnd: number;
+  readonly #revealed: readonly RevealedRange[];
   #properties: ReturnType<typeof propertiesOf> | undefined;
   /** The numbers to show for the items of each ordered list, by the offsets of the list and of the item's marker. */
   readonly #numbers = new Map<number, ReadonlyMap<number, string>>();
 
-  constructor(shown: Shown, frontEnd: number) {
+  constructor(shown: Shown, frontEnd: number, revealed: readonly RevealedRange[]) {
     this.#shown = shown;
     this.#frontEnd = frontEnd;
+    this.#revealed = revealed;
   }
 
   drawLine(number: number): void {
@@ -82,14 +91,16 @@ class Page {
     const callout = look.containers
       .map((node) => (node.name === 'Blockquote' ? calloutOf(state, node) : null))
       .find((one) => one !== null);
-    const isFolded = look.block === 'definition' && !this.#isIn(look.node?.from ?? 0, look.node?.to ?? 0);
+    const isRevealed = this.#revealed.some(({ from, to }) => from < line.to && line.from < to);
+    const isFolded =
+      look.block === 'definition' && !isRevealed && !this.#isIn(look.node?.from ?? 0, look.node?.to ?? 0);
     this.#line(line.from, classesOf(look, line, callout, isFolded));
     if (look.block === 'table') return;
     const isOpen = this.#isIn(line.from, look.textFrom - 1);
     for (const part of look.lead) this.#drawLead(part, look, isOpen);
     if (callout !== undefined && callout.from >= line.from && !this.#isIn(callout.from, callout.to - 1))
       this.#replace(callout.from, callout.to, new TextWidget(callout.label));
-    if (isFolded || this.#isHiddenSyntax(look, line)) this.#hide(look.textFrom, line.to);
+    if (isFolded || (!isRevealed && this.#isHiddenSyntax(look, line))) this.#hide(look.textFrom, line.to);
   }
 
   /** Shows the front matter as a list of properties, and as YAML while the cursor is in it. */

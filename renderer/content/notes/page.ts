@@ -3,7 +3,7 @@ import { syntaxTree } from '@codemirror/language';
 import { Prec, type Extension } from '@codemirror/state';
 import { EditorView, keymap, ViewPlugin, type Command, type DecorationSet, type ViewUpdate } from '@codemirror/view';
 import { visibleText } from '../../../main/shared/visible.ts';
-import { hidesMarkup } from './hides-markup.ts';
+import { hidesMarkup, revealedRanges } from './hides-markup.ts';
 import { attaching, type Attach } from './attaching.ts';
 import { formatsAt, toggleTick, type Formats } from './commands.ts';
 import { type FoundLink } from '../../../main/shared/links/link-at.ts';
@@ -73,6 +73,7 @@ const marks = (picture: PageParts['picture']): Extension =>
         if (
           isOther ||
           update.startState.readOnly !== update.state.readOnly ||
+          update.startState.facet(revealedRanges) !== update.state.facet(revealedRanges) ||
           syntaxTree(update.startState) !== syntaxTree(update.state)
         ) {
           this.decorations = decorationsOf(update.view, picture);

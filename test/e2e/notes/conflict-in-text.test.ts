@@ -41,8 +41,8 @@ const undisputed = (text: string): string =>
     .replace('Order coffee\n', 'Order coffee\n- [ ] Invite the neighbours\n');
 const BENS = undisputed(BASE).replace('Monday', 'Friday').replace('| 40 |', '| 60 |');
 
-async function openConflict(key: string, versions: readonly Version[]) {
-  await writeApart(stage.members, { bucket: 'desk', key, contentType: 'text/markdown', base: BASE, versions });
+async function openConflict(key: string, versions: readonly Version[], base = BASE) {
+  await writeApart(stage.members, { bucket: 'desk', key, contentType: 'text/markdown', base, versions });
   return stage.open(`#/keys/desk/${key}`);
 }
 
@@ -115,6 +115,12 @@ test('passages are chosen by keyboard, and choices and the merge are undone', TI
     return clipboardData.getData('text/plain');
   });
   assert.deepEqual(copied.match(/nine|ten\b|ladder|neighbours|Conflict/g), ['nine', 'ladder']);
+  await press('Control+f', '[data-testid=find-words]');
+  await page.getByTestId('find-words').fill('ladder');
+  await page.getByTestId('find-said').getByText('1 of 1').waitFor();
+  await page.getByTestId('find-words').fill('neighbours');
+  await page.getByTestId('find-said').getByText('No results').waitFor();
+  await press('Escape', '[data-testid=editor-text]');
   for (const key of ['Control+Home', 'ArrowDown', 'ArrowDown']) await page.keyboard.press(key);
   await press('Alt+Enter', '[role=radiogroup]');
   await screenshotThemes(page, 'note-conflict-phone-question');
@@ -135,6 +141,20 @@ test('passages are chosen by keyboard, and choices and the merge are undone', TI
   await stored('Keys', BENS, annas(BASE));
   await page.getByTestId('editor-text').getByTestId('conflict-mark').first().waitFor();
   assert.match(await page.getByTestId('editor-text').innerText(), /on Tuesday/);
+  await close(anna);
+});
+
+test('a suggestion is visible where formatting hides the text', TIMEOUT, async () => {
+  const note = (day: string, ...words: string[]): string =>
+    `${day}\n\nOne\n\n> [!${words[0]}] Bring your own cups\n\nTwo\n\n\`\`\`${words[1]} title="setup"\nx\n\`\`\`\n\nThree\n\n` +
+    `![The workshop in ${words[2]}](door.png)\n\nFour\n\n[plan]: https://a.test/${words[3]}\n`;
+  const before = ['note', 'js', 'winter', 'day'];
+  const after = ['warning', 'py', 'summer', 'night'];
+  const versions = [note('Friday', ...after), note('Tuesday', ...before)];
+  const anna = await openConflict('Hidden', versions, note('Monday', ...before));
+  const text = anna.page.getByTestId('editor-text');
+  await soon(async () => assert.deepEqual(await text.locator('ins').allTextContents(), after));
+  assert.deepEqual(await text.locator('del').allTextContents(), before);
   await close(anna);
 });
 

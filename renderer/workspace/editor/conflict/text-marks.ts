@@ -25,7 +25,7 @@ import {
 } from '@codemirror/view';
 import { isBlankLine } from '../../../../main/shared/merge/outline.ts';
 import { visibleText } from '../../../../main/shared/visible.ts';
-import { hidesMarkup } from '../../../content/notes/hides-markup.ts';
+import { hidesMarkup, revealedRanges } from '../../../content/notes/hides-markup.ts';
 import { remeasure } from '../../../content/notes/remeasure.ts';
 import { CELL_SCOPE } from '../../../content/notes/table-cell.ts';
 import { focusSelection, tablesOf } from '../../../content/notes/table-focus.ts';
@@ -159,7 +159,12 @@ function marksField(draw: TextMarksPorts['draw']): StateField<Drawn> {
       const ranges = marks.flatMap((mark) => decorationsOf(state, mark, draw));
       return { marks, decorations: Decoration.set(ranges, true) };
     },
-    provide: (field) => EditorView.decorations.from(field, ({ decorations }) => decorations),
+    provide: (field) => [
+      EditorView.decorations.from(field, ({ decorations }) => decorations),
+      revealedRanges.computeN([field], (state) =>
+        state.field(field).marks.flatMap(({ from, to, edits }) => [{ from, to, isInline: false }, ...edits]),
+      ),
+    ],
   });
 }
 
@@ -332,5 +337,6 @@ const theme = EditorView.theme({
   '.cm-removed + .cm-added, .cm-removed + .cm-widgetBuffer + .cm-added': { marginInlineStart: '0.2em' },
   '.cm-conflict-part': { cursor: 'pointer', textIndent: '0', userSelect: 'none' },
   'div.cm-conflict-part': { paddingBottom: '0.375rem', whiteSpace: 'normal' },
+  '.note-rule span.cm-conflict-part': { position: 'relative', zIndex: '1', background: 'var(--bg)' },
   'span.cm-conflict-part': { marginInlineStart: 'var(--space-2)', whiteSpace: 'normal' },
 });
