@@ -1,8 +1,9 @@
 <script lang="ts">
-  /** A mark in a text or a checklist: the lines or the item that a merge would put there, and the button for its question. */
+  /** A mark in a text or a checklist: what a merge would put there, and the button for its question. */
   import { Check, GitMerge } from '@lucide/svelte';
   import { sameCell } from '../../../../main/shared/merge/decision.ts';
   import { isItemDecision } from '../../conflicts/checklists/items.ts';
+  import { t as mergeText } from '../../conflicts/messages.ts';
   import { continuesTable } from '../../conflicts/passages/excerpt.ts';
   import NoteText from '../../conflicts/passages/NoteText.svelte';
   import Authors from '../../conflicts/questions/Authors.svelte';
@@ -27,8 +28,9 @@
 {#if mark !== undefined}
   {const { decision, state: status, own, result } = $derived(mark)}
   {const isItem = $derived(isItemDecision(decision))}
+  {const isInList = $derived(conflict.merge.model?.kind === 'json')}
   <div
-    class={['mark', status, { item: isItem, block: isItem || lines !== undefined }]}
+    class={['mark', status, { item: isInList, block: isInList || lines !== undefined }]}
     data-replaces={(isItem && own.is === 'value' && !sameCell(own, result)) || undefined}
     data-disputes={(isItem && own.is === 'value' && status === 'conflict') || undefined}
     data-testid="conflict-mark"
@@ -43,10 +45,13 @@
       >
         <NoteText {...lines} enclosure={decision.enclosure} showsReplaced />
       </div>
-    {:else if isItem && !sameCell(own, result)}
-      <span class={['value', { added: result.is === 'value' }]}>
-        <ValueText {decision} cell={result} against={own} absentWords="" />
-      </span>
+    {:else if isInList}
+      {#if !isItem}<span class="label small-print">{decision.label}</span>{/if}
+      {#if !sameCell(own, result)}
+        <span class={['value', { added: result.is === 'value' }]}>
+          <ValueText {decision} cell={result} against={own} absentWords={mergeText('deleted')} />
+        </span>
+      {/if}
     {/if}
     {#if !hidesButton}
       <button type="button" aria-haspopup="dialog" data-mark-button={id} data-testid="open-mark" onclick={onOpen}>
@@ -111,6 +116,9 @@
     margin-inline-start: 1.875rem;
     color: var(--text-muted);
     font-size: var(--size-s);
+  }
+  .label + .value {
+    margin-inline-start: 0;
   }
   .added {
     padding-inline: 0.125rem var(--space-1);

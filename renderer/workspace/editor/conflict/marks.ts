@@ -129,7 +129,10 @@ function moved(edit: Edit, by: number): Edit {
   return { ...edit, from: edit.from + by, to: edit.to + by };
 }
 
-/** For the mark of each item: the keys of the items that it can stand below, best first. */
+/**
+ * For each mark of a checklist: the keys of the items that it can stand below, best first. The marks of its order and
+ * of its other fields have none.
+ */
 export function itemAnchors(model: MergeModel, marks: Iterable<Mark>): ReadonlyMap<string, readonly string[]> {
   const lists = model.columns.map(({ value }) => {
     const shape = shapeOf(value, 'checklist');
@@ -137,6 +140,7 @@ export function itemAnchors(model: MergeModel, marks: Iterable<Mark>): ReadonlyM
   });
   const anchors = new Map<string, readonly string[]>();
   for (const { decision, own, result } of marks) {
+    if (decision.kind !== 'existence') anchors.set(decision.id, []);
     if (!isItemDecision(decision)) continue;
     const key = canonical([own, result, ...decision.cells].map(itemIn).find(Boolean)?.['id'] ?? null);
     const list = lists.find((keys) => keys.includes(key)) ?? [];

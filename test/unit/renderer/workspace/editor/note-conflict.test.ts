@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
 import type { Sibling } from '../../../../../main/contract/index.ts';
+import type { ChecklistItem } from '../../../../../renderer/content/forms/checklist.ts';
 import { sibling } from '../conflicts/support.ts';
 import { open, settle } from './open-entry.ts';
 
@@ -177,6 +178,26 @@ test('a typed choice is offered for copying if a teammate resolves the conflict'
   await theirs(THEIRS, contentType);
   await conflict.follow();
   assert.deepEqual([conflict.marks.size, conflict.merge.unplaced.map(({ text }) => text)], [0, ['Any day.']]);
+});
+
+test('a checklist shows a new order and a changed field above its items', async (context) => {
+  const list = (title: string, ...texts: string[]): string =>
+    JSON.stringify({ title, items: texts.map((text) => ({ id: text[0], text, done: false })) });
+  const root = sibling('root:1', list('Shop', 'Milk', 'Tea', 'Rice'), { contentType: 'application/json' });
+  const page = await open(context, { there: [root] });
+  page.entry.edit(list('Shop', 'Milk, oat', 'Tea', 'Rice'), 'source', true);
+  await page.after(1_000);
+  page.api.intrude(list('Market', 'Rice', 'Milk, soy', 'Tea'), root);
+  await page.tell();
+  const { conflict } = await withConflict(page);
+  const below = conflict.marksBelow([{ key: '"M"' } as ChecklistItem]);
+  assert.deepEqual(
+    new Set([...below].map(([key, ids]) => [key, ...ids.map((id) => conflict.marks.get(id)?.state)])),
+    new Set([
+      [null, 'suggestion', 'suggestion'],
+      ['"M"', 'conflict'],
+    ]),
+  );
 });
 
 const LATER: Partial<Sibling> = { writtenAt: '2026-11-20T15:00:00.000Z' };
