@@ -70,6 +70,33 @@ test('additions made apart stay while the row and its first file are renamed', T
   }
 });
 
+test('windows that have not refreshed add to a cell, and remove nothing that they never saw', TIMEOUT, async (t) => {
+  const { team, ada, ben } = await setUp(t, {});
+  const { context: first } = await ada.call('get', ROOF);
+  /** Each call adds a name to the cell as the window last saved it. */
+  function windowOf(device: Device): (name: string) => Promise<void> {
+    let seen = { text: '{}', context: first };
+    return async (name) => {
+      const { who } = JSON.parse(seen.text) as { who?: string[] };
+      const to = JSON.stringify([...(who ?? []), name]);
+      const fields = [{ field: 'who', to, ifOneOf: [who ? JSON.stringify(who) : null] }];
+      const { text, context } = await device.call('patch', { ...ROOF, fields, seen, fallback: true, inConflict: true });
+      seen = { text: text!, context };
+    };
+  }
+  const [addAtAda, addAtBen] = [windowOf(ada), windowOf(ben)];
+  await addAtAda('Anna');
+  await addAtBen('Bert');
+  await team.pass(10_000);
+  await addAtBen('Cleo');
+  await addAtAda('Dora');
+  await team.pass(15_000);
+  assert.deepEqual(
+    (await rowsAt(ada)).map(({ who }) => [who].flat().map(String).toSorted()),
+    [['Anna', 'Bert', 'Cleo', 'Dora']],
+  );
+});
+
 // @tier ci
 test('additions to a row in conflict are not disputed', TIMEOUT, async (t) => {
   const { ada, ben, apart } = await setUp(t, { note: 'old' });

@@ -34,6 +34,21 @@ export function joinedValues(spec: ColumnSpec, base: Json, values: readonly Json
 }
 
 /**
+ * Applies to `base` the additions and removals of an edit that began at another value. Returns `undefined` if the
+ * result would hide one of them, because `base` already has an added value or lacks a removed one.
+ * @param replaced The values that the edit was meant to replace.
+ */
+export function rebaseCell(spec: ColumnSpec, base: Json, replaced: readonly Json[], edited: Json): Json | undefined {
+  const lists = [base, edited, ...replaced].map((value) => splitCell(spec, value));
+  if (!lists.every((list) => list !== undefined)) return undefined;
+  const [before = [], after = [], ...seen] = lists;
+  const added = after.filter((entry) => !seen.every((list) => list.includes(entry)));
+  const removed = without(seen.flat(), after);
+  if (countShared(added, before) > 0 || without(removed, before).length > 0) return undefined;
+  return joinCell(spec, [...without(before, removed), ...added]);
+}
+
+/**
  * Whether two versions remove the same value, and disagree about what takes its place. They may have given a task to
  * different people, or one may have renamed the file that the other has removed.
  */

@@ -46,7 +46,7 @@ export function editorText(field: RecordField | undefined, ofColumn?: CellKind, 
   return isNumeric(ofColumn.kind) ? columnTypeOf(ofColumn).toInput(Number(written), notation, written) : written;
 }
 
-/** Whether a cell can edit the field. Other arrays than choices and people, objects and multi-line text need the record's form. */
+/** Whether a cell can edit the field. Objects, multi-line text and arrays other than choices or people need the form. */
 export function fitsCell(field: RecordField | undefined, ofColumn?: CellKind): boolean {
   if (typeof ofColumn === 'object' && columnTypeOf(ofColumn).control === 'none') return false;
   const isList = typeof ofColumn === 'object' && declaredKind(ofColumn.kind).list !== undefined;

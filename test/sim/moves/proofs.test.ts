@@ -51,6 +51,8 @@ const LOST_EDITS = [
   ['changes a line of a body', 'application/json', '{"ringleaf_body":"a\\nb"}', '{"ringleaf_body":"a\\nc"}'],
   ['clears a field', 'application/json', '{"a":1,"b":2}', '{"a":1}'],
   ['adds an item to a list', 'application/json', '{"tags":["a"]}', '{"tags":["a","b"]}'],
+  ['adds a file to a cell', 'application/json', '{"f":"![a](a.png)"}', '{"f":"![a](a.png) ![b](b.png)"}'],
+  ['removes a file from a cell', 'application/json', '{"f":"![a](a.png) ![b](b.png)"}', '{"f":"![b](b.png)"}'],
   [
     'swaps values of two items',
     'application/json',

@@ -12,12 +12,14 @@ import { amendmentMarks, hasFieldMarks } from '../../../base/formats/amendments.
 import { hasMovementsOf } from '../../../base/formats/movements.ts';
 import { contextOf, covering, dotOf, HASH_CHARS, hashOfParts } from '../../../base/formats/versions.ts';
 import { ApiError } from '../../../contract/api-error.ts';
-import type { DisputedFields, FieldPatch, ReadResult } from '../../../contract/index.ts';
+import type { ColumnSpec, DisputedFields, FieldPatch, ReadResult } from '../../../contract/index.ts';
 import { groupBy } from '../../../shared/group-by.ts';
+import { rebaseCell } from '../../../shared/merge/cell-values.ts';
 import { isSameJson } from '../../../shared/merge/disputed-fields.ts';
+import { type Json, parseLossless } from '../../../shared/merge/json-value.ts';
 import { type Period, reversedByMerge } from '../../../shared/merge/periods.ts';
 import { t } from '../../../shared/messages/errors.ts';
-import { readPeriods } from '../../columns/schemas.ts';
+import { type MergeRules, readMergeRules } from '../../columns/schemas.ts';
 import { beyond } from '../../disputes/sides.ts';
 import { isConditional, meetsCondition, parseRecord, type PatchDecision, patchWriteId } from '../patch.ts';
 import { type RecordPatch, reversedUnseen, withChanges } from '../patch.ts';
@@ -92,7 +94,7 @@ export async function prepareAmendment(
   const amendment = { ...given, ...ids, nowMs: keys.clock.wallMs() };
   if (isRetry) return decideRepeat(amendment, read, state);
   if (dispute !== undefined && state !== undefined)
-    return decideAmendment(amendment, dispute, state, await readPeriods(keys.engine, name.bucket)) ?? read;
+    return decideAmendment(amendment, dispute, state, await readMergeRules(keys.engine, name.bucket)) ?? read;
   // A write with such a context would decide the conflict.
   if (read.siblings.filter(({ dot }) => covers(seenBy(patch), dotOf(dot))).length > 1)
     throw new ApiError('HAS_SIBLINGS', t.phrase('mergeFirst'));
@@ -131,7 +133,7 @@ export function decideAmendment(
   amendment: Amendment,
   dispute: Dispute,
   { disputed, merged }: DisputedFields,
-  periods: readonly Period[],
+  { periods, specs }: MergeRules,
 ): PatchDecision | undefined {
   const { counts } = amendment;
   const { fields, seen } = amendment.patch;
@@ -140,6 +142,7 @@ export function decideAmendment(
   const holds = (patch: FieldPatch): boolean => !reversed.includes(patch.field) && meetsCondition(patch, now);
   const isChange = ({ field, to }: FieldPatch): boolean => (now?.get(field) ?? null) !== to;
   const rivals = seen === undefined ? [] : fields.filter((one) => !holds(one) && isChange(one));
+  const rebased = rivals.flatMap((one) => rebaseRival(one, before?.get(one.field) ?? null, specs) ?? []);
   const refused = [
     ...[...fields.map(({ field }) => field), ...counts].filter((field) => disputed.includes(field)),
     // Only the window sends `seen`. A program may write any field that is not disputed.
@@ -147,8 +150,7 @@ export function decideAmendment(
       .filter(({ start, end }) => disputed.includes(start) !== disputed.includes(end))
       .filter((period) => reversesSomeSides(dispute, fields.filter(holds), period))
       .flatMap(({ start, end }) => [start, end]),
-    // A sibling with the value of the base would look like no change.
-    ...rivals.filter(({ field, to }) => isSameJson(before?.get(field), to ?? undefined)).map(({ field }) => field),
+    ...rivals.map(({ field }) => field).filter((field) => !rebased.some((one) => one.field === field)),
   ];
   if (refused.length > 0) {
     if (seen !== undefined && counts.length === 0 && sidesSeen(dispute, seenBy(amendment.patch)) < 2) return undefined;
@@ -159,7 +161,7 @@ export function decideAmendment(
   const writes = amendmentsOf(dispute, changes, amendment);
   if (rivals.length > 0)
     writes.push({
-      value: Buffer.from(withChanges(textOf(dispute.base), rivals)),
+      value: Buffer.from(withChanges(textOf(dispute.base), rebased)),
       contentType: dispute.base.contentType,
       past: union(covering([dispute.base]), dispute.countMarks),
       writeId: amendment.rivalId,
@@ -171,6 +173,21 @@ export function decideAmendment(
     disputed: [...disputed, ...rivals.map(({ field }) => field)],
   };
   return { writes, result };
+}
+
+/**
+ * A rival value as a change of the conflict's base. A cell of several values merges by its difference from the base,
+ * which the user may never have seen. Returns `undefined` if a sibling of the base cannot express the edit.
+ */
+function rebaseRival(patch: FieldPatch, base: string | null, specs: readonly ColumnSpec[]): FieldPatch | undefined {
+  const { field, to, ifOneOf = [] } = patch;
+  // A sibling with the value of the base would look like no change.
+  if (isSameJson(base ?? undefined, to ?? undefined)) return undefined;
+  const spec = specs.find((one) => one.field === field);
+  if (spec === undefined || ifOneOf.every((seen) => seen === base)) return patch;
+  const parse = (json: string | null): Json => (json === null ? null : (parseLossless(json) ?? json));
+  const value = rebaseCell(spec, parse(base), ifOneOf.map(parse), parse(to));
+  return value === undefined ? undefined : { field, to: JSON.stringify(value) };
 }
 
 function seenBy({ bucket, key, seen }: RecordPatch): CausalContext {

@@ -120,7 +120,12 @@ test('an amendment changes each sibling, unless its field is disputed', () => {
   const decide = (field: FieldPatch, seen?: string, counts: readonly string[] = []) => {
     const patch = { ...NAME, fields: [field], ...(seen && { seen: { text: '', context: seen } }) };
     const amendment = { patch, counts, patchId: 'patchid', rivalId: 'rival', shown: reading([]), self: 'a', nowMs: 0 };
-    const decision = decideAmendment(amendment, dispute, { disputed: ['x'], merged: '{"x":0,"y":0}' }, []);
+    const decision = decideAmendment(
+      amendment,
+      dispute,
+      { disputed: ['x'], merged: '{"x":0,"y":0}' },
+      { periods: [], specs: [] },
+    );
     return decision?.writes.map(({ value }) => String(value)).toSorted();
   };
   assert.deepEqual(decide({ field: 'y', to: '5' }), ['{"x":1,"y":5}', '{"x":2,"y":5}']);
