@@ -78,6 +78,10 @@ test('a new team shows the authors of a backup, and passes them on', TIMEOUT, as
   const { people, authors = [] } = await dan.call('people', {});
   assert.deepEqual([people, authors.map(({ person }) => person).toSorted()], [[], ['Ada Berg', 'Ben Ito']]);
 
+  const elsewhere = { bucket: 'Shop', key: 'Price.md' };
+  await save(dan, elsewhere);
+  assert.doesNotMatch(await backUp(team, dan, elsewhere.bucket), /Ada Berg|Ben Ito/);
+
   const eve = await newTeam(team, 'eve');
   await restore(team, eve, await backUp(team, dan, bucket));
   assert.deepEqual(await authorsOf(eve, 'Drill'), ['Ada Berg on ada']);

@@ -6,10 +6,11 @@ import { listPages } from '../../base/engine/every-key.ts';
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
 import { type Keys, mergesAutomatically, openKeys } from '../../base/engine/keys.ts';
 import type { KeyName } from '../../contract/index.ts';
-import { COMMENTS_BUCKET, PEOPLE_BUCKET } from '../../base/formats/internal-buckets.ts';
+import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { Ids } from '../../data/ids/ids.ts';
 import { hashOfKey, isDeparture } from '../../base/formats/versions.ts';
 import { movesTo, hasAnyLeft, resolveRecordOrigin } from '../../data/moves/index.ts';
+import { ALIASES_KEY } from '../../data/people/aliases.ts';
 import { mapLimit } from '../../shared/each-limit.ts';
 import { isRecordId } from '../../shared/record-id.ts';
 import type { ExportedKey, RelatedKey } from './backup-line.ts';
@@ -47,7 +48,7 @@ export class LineIdentity {
 
   /** The aliases that a folder's person cells and comments may need. */
   readAliases(): Promise<readonly RelatedKey[]> {
-    return this.#readAll(PEOPLE_BUCKET, ['']);
+    return this.#readAll(ALIASES_KEY.bucket, [ALIASES_KEY.key]);
   }
 
   async #related(name: KeyName, found: ExportOutcome, withIds: boolean): Promise<readonly RelatedKey[]> {
