@@ -240,7 +240,7 @@ export const WRITE_KINDS = {
   /** The deletion of a comment that was erased with its record. */
   erase: { prefix: 'erased-', forms: [UUID], traits: EDIT },
   /** The deletion of a picture that goes to the Trash with its note, and returns if a live note links to it. */
-  withNote: { prefix: 'with-note-', forms: [HASH, WINDOW_ID], traits: EDIT },
+  withNote: { prefix: 'with-note-', forms: [HASH], traits: EDIT },
   /** An addition to a count. */
   count: { prefix: 'counted-', forms: [HASH], traits: EDIT },
   /** A change of undisputed fields in one sibling of a conflict. Its id always has that sibling's last change. */

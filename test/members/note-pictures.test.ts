@@ -1,6 +1,7 @@
 /** The pictures of a note go to the Trash with it, and return with it. */
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
+import { deleteAgain } from '../../renderer/workspace/history/undo.ts';
 import { TIMEOUT } from '../patience.ts';
 import { readLargeFile, storeLargeFile } from './large-files.ts';
 import { type Device, formTeam, type VirtualTeam } from './virtual-team.ts';
@@ -101,6 +102,21 @@ test('an undo returns only the pictures that went with the note', TIMEOUT, async
   await assertSettles(team, ada, []);
   await save(ada, 'Roof.md', text);
   await assertSettles(team, ada, ['Roof.md', 'roof.png']);
+});
+
+test('the undo of a restore takes pictures with a proof, and deletes the others for good', TIMEOUT, async (t) => {
+  const { team, ada } = await withRoof(t);
+  for (const key of ['shared.png', 'unwanted.png']) await save(ada, key);
+  await save(ada, 'Roof.md', `${ROOF} ![](shared.png) ![](unwanted.png)`);
+  await save(ada, 'Shed.md', '![](unwanted.png)');
+  for (const key of ['unwanted.png', 'Roof.md']) await ada.call('deleteRecord', inWindow(key));
+  await assertSettles(team, ada, ['Shed.md']);
+  const { undeleted } = await ada.call('undelete', at('Roof.md'));
+  await save(ada, 'Tiles.md', '![](shared.png)');
+  const { context } = await ada.call('get', at('shared.png'));
+  await deleteAgain({ delete: (params) => ada.call('delete', params) }, undeleted);
+  await assertSettles(team, ada, ['Shed.md', 'Tiles.md', 'shared.png']);
+  assert.equal((await ada.call('get', at('shared.png'))).context, context, 'the shared picture was never deleted');
 });
 
 test('a new note gets a deleted note’s picture by linking to it, and not by its title', TIMEOUT, async (t) => {

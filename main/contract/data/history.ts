@@ -148,4 +148,6 @@ export interface UndeletedKey extends KeyName {
   readonly context: string;
   /** Only this device has the write so far. */
   readonly hereOnly?: true;
+  /** The picture had gone to the Trash with a note, and a deletion of that note `withPictures` takes it again. */
+  readonly withNote?: true;
 }

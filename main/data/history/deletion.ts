@@ -5,7 +5,7 @@ import { createWriteId } from '../../../p2p/write-id.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { Api, KeyName, Params, ReadResult, Result, Sibling, UndeletedKey } from '../../contract/index.ts';
 import type { Links } from '../links/links.ts';
-import { revivalId } from '../links/returning-pictures.ts';
+import { isDeletedWithNote, revivalId } from '../links/returning-pictures.ts';
 import { hashOfParts } from '../../base/formats/versions.ts';
 import { expiredVersions } from '../expiry/restored.ts';
 import type { Engine } from '../../base/engine/engine.ts';
@@ -76,7 +76,7 @@ export async function undelete(
   if (last === null) throw new ApiError('NOT_FOUND', t.phrase('noEarlierVersion'));
   const undeleteLast = async (): Promise<readonly UndeletedKey[]> => {
     const targets = await findDeletedTargets(api, name, last);
-    return [await writeOver(api, name, last, current), ...(await undeleteAttachments(api, targets))];
+    return [await writeOver(api, name, last, current), ...(await undeleteAttachments(api, targets, ports))];
   };
   const undeleted = (ports && (await undeleteConcurrent(api, ports, name, last.dot))) ?? (await undeleteLast());
   return { undeleted, ...(history.gap === true && { maybeNewerOn: history.partial?.silent ?? [] }) };
@@ -149,7 +149,7 @@ async function writeRevived(
     if (value !== undefined)
       targets.push(...(await findDeletedTargets(api, name, { ...encodeValue(value), contentType })));
   const to = await revive(ports, name, origin, deleted);
-  return [{ ...to, context: (await ports.read(to)).context }, ...(await undeleteAttachments(api, targets))];
+  return [{ ...to, context: (await ports.read(to)).context }, ...(await undeleteAttachments(api, targets, ports))];
 }
 
 /** The history of the replaced record whose last version is `dot`. It is empty once the record has left the Trash. */
@@ -200,15 +200,25 @@ function findDeletedTargets(api: RecordsAndLinks, note: KeyName, version: Versio
   });
 }
 
-/** A file that cannot be undeleted stays in the trash, and the note shows it as missing. */
-async function undeleteAttachments(api: Records, targets: readonly KeyName[]): Promise<readonly UndeletedKey[]> {
+/**
+ * A file that cannot be undeleted stays in the trash, and the note shows it as missing.
+ * @param ports Without them, no file is reported as `withNote`.
+ */
+async function undeleteAttachments(
+  api: Records,
+  targets: readonly KeyName[],
+  ports?: Keys,
+): Promise<readonly UndeletedKey[]> {
   const undeleteFile = async (name: KeyName): Promise<UndeletedKey | undefined> => {
+    // This read comes first, because a member may restore such a picture at any moment.
+    const isWithNote = ports !== undefined && isDeletedWithNote((await ports.read(name)).siblings);
     const current = await readKey(api, name);
     if (current.siblings.length === 0 || current.siblings.some(({ deleted, origin }) => !deleted || origin === 'moved'))
       return undefined;
     const last = lastValue((await readHistory(api, name)).versions);
-    const isAttachment = last !== null && isFile(last.file?.contentType ?? last.contentType);
-    return isAttachment ? writeOver(api, name, last, current, revivalId(current.siblings)) : undefined;
+    if (last === null || !isFile(last.file?.contentType ?? last.contentType)) return undefined;
+    const file = await writeOver(api, name, last, current, revivalId(current.siblings));
+    return isWithNote ? { ...file, withNote: true } : file;
   };
   const undeleted: UndeletedKey[] = [];
   for (const name of targets) {

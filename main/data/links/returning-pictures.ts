@@ -143,7 +143,7 @@ async function keepDeletedWithNote({ engine }: ReturningInit, names: readonly Ke
 }
 
 /** A picture that somebody has also deleted by itself stays deleted. */
-function isDeletedWithNote(siblings: readonly ReadSibling[]): boolean {
+export function isDeletedWithNote(siblings: readonly ReadSibling[]): boolean {
   return siblings.length > 0 && siblings.every(isWithNote);
 }
 

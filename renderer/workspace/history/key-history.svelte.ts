@@ -15,7 +15,7 @@ import { moveLabels } from './earlier-names.ts';
 import { currentSaves, recordSaves } from './record-saves.ts';
 import { sittingsOf, type Sitting } from './sittings.ts';
 import { formatTimestampInline } from '../../client/timestamps.ts';
-import { deleteAgain, undoUndelete } from './undo.ts';
+import { deleteAgain } from './undo.ts';
 import { runUndo, undoOf, type Undo, type WriteApi } from '../conflicts/model/saving.ts';
 import { isChange, isCode, displayMessageOf } from '../../client/client.ts';
 import { newest } from '../../client/sibling.ts';
@@ -269,7 +269,7 @@ export class KeyHistory {
     const { undeleted } = await api.undelete({ ...at, version: dot });
     const name = this.#titleOf(version, undeleted[0]);
     if (undeleted.length === 0) announce('success', t('alreadyBack', { name }));
-    else announce('success', t('undeleted', { name }), () => undoUndelete(api, undeleted));
+    else announce('success', t('undeleted', { name }), () => deleteAgain(api, undeleted));
     onWritten();
     return undeleted.length > 0;
   }

@@ -3,7 +3,7 @@
  * pages and reports its progress.
  */
 import type { Api, ApiEvent, BucketInfo, KeyName, TrashRow } from '../../../main/contract/index.ts';
-import { undoUndelete } from './undo.ts';
+import { deleteAgain } from './undo.ts';
 import { formatNames } from '../../client/format-names.ts';
 import { emptyHistoryText, historyNotes } from '../../client/history-text.ts';
 import { CallError, isChange, displayMessageOf } from '../../client/client.ts';
@@ -100,7 +100,7 @@ export class Trash {
         maybeNewerOn === undefined
           ? t('undeleted', { name: title })
           : t('undeletedMaybeOld', { name: title, devices: formatNames(maybeNewerOn.map(nameOf)) });
-      announce('success', message, () => undoUndelete(api, undeleted));
+      announce('success', message, () => deleteAgain(api, undeleted));
     } catch (error) {
       const isMoved = error instanceof CallError && error.body?.movedTo !== undefined;
       const words =

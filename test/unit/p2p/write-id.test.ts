@@ -46,7 +46,7 @@ const RELEASED: Record<Exclude<WriteKind, 'edit' | 'amend'>, readonly string[]> 
   sheetUndo: [`undo-sheet-${JOB}`, `undo-sheet-${JOB}-1`],
   undo: [`undo-${JOB}`, `undo-${JOB}-0`],
   erase: [`erased-${UUID}`],
-  withNote: [`with-note-${HASH}`, 'with-note-0123456789abcdef01234567'],
+  withNote: [`with-note-${HASH}`],
   count: [`counted-${HASH}`],
   ledger: [`ledger-${HASH}`],
   moveLog: [`log-${HASH}`],
