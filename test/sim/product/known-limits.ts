@@ -110,7 +110,6 @@ const REPLACED_RECORDS: Limits = {
   'unfinished-rival-and-wrong-clock': {
     description:
       'A record stays at two keys if one of two rival moves is half done while a member, whose clock is over 30 days ahead, settles their log.',
-    doublingSeed: 1_543,
   },
   'inherited-arrival': {
     description:
