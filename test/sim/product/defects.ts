@@ -233,6 +233,16 @@ export const DEFECTS: Readonly<Record<string, Defect>> = {
     `${NOTE}; 5 ada export`,
     { startFolderExport: (api, params) => api.startFolderExport({ ...params, dir: `${params.dir}-2` }) },
   ],
+  'a picture stays in the Trash although its note survives': [
+    'pictures',
+    `${NOTE}; 5 ada attach t4; 6 ben separate; 7 ada delete-with-pictures t4; 8 ben edit t4`,
+    {
+      async deleteRecord(api, { withPictures, ...name }) {
+        if (withPictures === true) await api.deleteRecord({ ...N4, key: 'N5.png' });
+        return api.deleteRecord(name);
+      },
+    },
+  ],
   'a large file reads as empty': ['files', '4 ada upload shop/N4.png', answers('readFile', { bytes: '' })],
   'a backup restores nothing': ['backup', NOTE, { restoreBackup: () => ({ failed: [] }) }],
 };

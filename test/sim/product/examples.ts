@@ -8,6 +8,8 @@ export const EXAMPLES: Readonly<Record<string, string>> = {
     '4 ada create shop/N4.md; 5 ada attach t4; 6 ada create office/N6.md; 7 ada link t6 t5; 8 ben mirror shop; 9 ada delete-folder shop/ crash=2',
   'the undo of a folder’s deletion takes its picture back, and resumes its mirror':
     '4 ada create shop/N4.md; 5 ada attach t4; 6 ada create office/N6.md; 7 ada link t6 t5; 8 ben mirror shop; 9 ada delete-folder shop/; 10 ada undo 9',
+  'a note takes the picture that only it shows, which returns with an edit made apart':
+    '4 ada create shop/N4.md; 5 ada attach t4; 6 ada attach t4; 7 ada create office/N7.md; 8 ada link t7 t6; 9 ada delete-with-pictures t4; 10 ben undelete t4; 11 ben separate; 12 ada delete-with-pictures t4; 13 ben edit t4',
   'an edit during catching up follows a move':
     '4 ada create shop/N4.md; 5 ben separate; 6 ada move t4 shop/A.md; 7 ben catch-up t4 edit 2',
   'a rename during catching up keeps the edit that arrives':

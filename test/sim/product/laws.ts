@@ -25,6 +25,7 @@ import {
   type Moment,
   saw,
 } from './model.ts';
+import { wrongPictures } from './note-pictures.ts';
 import { damagedFiles } from './large-files.ts';
 import { wrongPeople } from './people.ts';
 import { wrongOrder } from './row-order.ts';
@@ -224,6 +225,7 @@ export const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | 
   comments: wrongThreads,
   erased: unerasedComments,
   inbox: wrongInboxes,
+  pictures: wrongPictures,
   people: wrongPeople,
 
   async *encryption({ world }) {

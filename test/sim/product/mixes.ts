@@ -83,6 +83,8 @@ export const MIXES: Readonly<Record<string, Readonly<Record<string, number>>>> =
     separate: 7,
     heal: 5,
   },
+  /** People delete notes with their pictures, while others edit them or link to those pictures. */
+  pictures: { create: 5, attach: 14, link: 6, edit: 5, 'delete-with-pictures': 10, undelete: 5, separate: 6, heal: 4 },
   /** People go on typing in notes that are in conflict. */
   typing: {
     create: 1,

@@ -76,6 +76,8 @@ export class Model {
   readonly things = new Map<string, Event[]>();
   readonly folderMoves: FolderMove[] = [];
   readonly folderDeletions: (Moment & { readonly folder: string })[] = [];
+  /** The note of each step that has deleted one with its pictures. */
+  readonly pictureDeletions = new Map<number, string>();
   /** The undo of each step that has one. */
   readonly undone = new Map<number, Moment>();
   /** Jobs whose device crashed and came back alone. The others have received an unknown part of them. */
@@ -100,8 +102,8 @@ export class Model {
     for (const [thing, events] of this.things)
       if (events.some(isKnown)) known.things.set(thing, events.filter(isKnown));
     known.folderMoves.push(...this.folderMoves.filter((move) => isKnown(move) || this.torn.has(move.step)));
-    const { undone, torn, expiredAt } = this;
-    return Object.assign(known, { undone, torn, expiredAt });
+    const { pictureDeletions, undone, torn, expiredAt } = this;
+    return Object.assign(known, { pictureDeletions, undone, torn, expiredAt });
   }
 
   /** Whether the device may have received a part of an interrupted job that changed the thing. */
@@ -128,7 +130,14 @@ export class Model {
       (event) => event.kind !== 'rewrite' && !(this.torn.has(event.step) && ends.some(({ step }) => step > event.step)),
     );
     if (certain.length > 0) return 'live';
-    return survivors.length === 0 ? 'gone' : 'either';
+    return survivors.length === 0 && this.deletionWithNote(thing) === undefined ? 'gone' : 'either';
+  }
+
+  /** The picture's last deletion, if it has only gone with notes since people last changed it. Members may restore it. */
+  deletionWithNote(thing: string): Event | undefined {
+    const last = latest(this.events(thing).filter(({ kind }) => kind !== 'carry'));
+    const isWithNote = ({ step }: Event): boolean => (this.pictureDeletions.get(step) ?? thing) !== thing;
+    return last.every(isWithNote) ? last.at(-1) : undefined;
   }
 
   /** Whether somebody who had seen all that people did to the thing has emptied it from the Trash. */

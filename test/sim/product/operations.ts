@@ -15,6 +15,7 @@ import { isPartOffline } from './large-files.ts';
 import { backUp, checkAtRest, demandFiles, demandSame } from './laws.ts';
 import { recordMirrorSave } from './mirror-saves.ts';
 import { folderOf, type Moment, saw } from './model.ts';
+import { DELETE_WITH_PICTURES } from './note-pictures.ts';
 import type { Operation } from './operation.ts';
 import { drawCompanions, startWithOwner } from './partitioned.ts';
 import { PEOPLE_OPERATIONS } from './people.ts';
@@ -270,6 +271,7 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
     draw: (choose) => [choose.thing()],
     run: (person, thing) => remove(person, person.find(thing).place),
   },
+  'delete-with-pictures': DELETE_WITH_PICTURES,
   'delete-folder': { weight: 1, isJob: true, draw: (choose) => [choose.usedFolder()], run: remove },
   /** Deletes a thing, and starts another under its title. */
   replace: {

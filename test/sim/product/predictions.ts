@@ -13,7 +13,7 @@ export function hasLeft({ model, now }: Person, thing: string): boolean {
 }
 
 /** Whether the thing is a picture that one of the notes links to. */
-export function isAttached({ model }: Person, thing: string, notes: View): boolean {
+export function isAttached({ model }: Pick<Person, 'model'>, thing: string, notes: View): boolean {
   const links = notes.flatMap(({ texts }) => texts.flatMap(linksIn));
   return kindOf(model.events(thing)[0]!.place) === 'picture' && links.some((link) => link.thing === thing);
 }

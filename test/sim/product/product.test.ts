@@ -58,6 +58,9 @@ test('seeds keep every law while buckets have no search', () =>
   checkPlans([...plansOf([1, 2, 3], { mix: 'unindexed' }), ...plansOf([1], { mix: 'unindexed', partitioned: true })]));
 
 // @tier full
+test('seeds keep every law while notes take their pictures', () => checkPlans(plansOf([1, 2, 3], { mix: 'pictures' })));
+
+// @tier full
 test('seeds keep every law while people type in disputed notes', () =>
   checkPlans(plansOf([1, 4, 5, 6], { mix: 'typing' })));
 
