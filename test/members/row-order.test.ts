@@ -8,6 +8,7 @@ import type { Params, QueryPage } from '../../main/contract/index.ts';
 import type { ExportLine } from '../../main/exchange/backup/backup-line.ts';
 import { exportLines } from '../../main/exchange/backup/transfer-export.ts';
 import { exportTable, type TableExport } from '../../main/exchange/sheets/export-table.ts';
+import { readOrderedRows } from '../../main/data/row-order/ordered-rows.ts';
 import type { Side } from '../../main/shared/table/places.ts';
 import { dragRow, type OrderApi, readOrder } from './row-order-steps.ts';
 import { type Device, formTeam, type VirtualTeam } from './virtual-team.ts';
@@ -100,6 +101,16 @@ test('existing rows get their places by name, and later ones without a place com
   const records = ['Z', 'Y'].map((key) => ({ key, create: '{}' }));
   await ada.call('awaitJob', { id: (await ada.call('startTableChange', { bucket, records })).id });
   assert.deepEqual(await orderOf(ada), [...first, 'Paint', 'Glue', 'Z', 'Y']);
+});
+
+test('a scan for a backfill stops at its limit', async (t) => {
+  const { team, ada } = await formTeam(t, ['ada']);
+  await putRows(ada, ['a 10', 'a 9', 'b', 'c']);
+  const rows = await team.run(readOrderedRows({ engine: ada.member.dispatch.engine() }, bucket, { limit: 2 }));
+  assert.deepEqual(
+    rows.map(({ key }) => key),
+    ['a 9', 'a 10'],
+  );
 });
 
 test('only a view with the manual order changes the order of a query', async (t) => {

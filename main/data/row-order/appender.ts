@@ -6,6 +6,9 @@ import type { OrderPorts } from './ordered-rows.ts';
 import { originsOfRows, type SeenRow } from '../places/origins.ts';
 import { readPlaces, writePlaces } from '../places/pages.ts';
 
+/** As many as the window shows. Every device would otherwise store 40 MB for a program's million keys. */
+const BACKFILL_ROWS_MAX = 100_000;
+
 interface NewRow extends SeenRow {
   /** Orders the rows of one appender, whichever is written first. */
   readonly index: number;
@@ -57,7 +60,7 @@ export class RowAppender {
   async #backfill(except: ReadonlySet<string>, time: number, nowMs: number): Promise<void> {
     // Loaded on first use, so that the member starts faster.
     const { readOrderedRows } = await import('./ordered-rows.ts');
-    const rows = await readOrderedRows(this.#ports, this.#bucket);
+    const rows = await readOrderedRows(this.#ports, this.#bucket, { limit: BACKFILL_ROWS_MAX });
     const unplaced = rows.filter(({ key, isPlaced }) => !isPlaced && !except.has(key));
     await this.#write(
       unplaced.map((row, index) => ({ ...row, index })),

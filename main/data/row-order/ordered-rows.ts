@@ -16,18 +16,27 @@ export interface OrderPorts {
   readonly rows?: RowCache | undefined;
 }
 
-/** Scans the whole bucket, and omits the rows that no device returns. */
+interface Scan {
+  /** Stops after this many rows, in the order of their keys. */
+  readonly limit?: number;
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** Scans the bucket, and omits the rows that no device returns. */
 export async function readOrderedRows(
   { engine, rows: cache }: OrderPorts,
   bucket: string,
-  signal?: AbortSignal,
+  { limit = Infinity, signal }: Scan = {},
 ): Promise<readonly (SeenRow & { readonly isPlaced: boolean })[]> {
   const criteria = { ...criteriaOf(await readSchema(engine, bucket), {}), orders: [MANUAL_ORDER, BY_NAME] };
   const reader = new RowReader(engine, cache, String, signal);
   const selection = new QuerySelection(engine, bucket, criteria, reader, { me: null });
   const rows: (Ranked & SeenRow)[] = [];
-  for await (const matches of selection.matches(() => reader.scan(bucket)))
-    for (const { key, positions, record } of matches) rows.push({ key, positions, context: record.context });
+  for await (const matches of selection.matches(() => reader.scan(bucket))) {
+    for (const { key, positions, record } of matches.slice(0, limit - rows.length))
+      rows.push({ key, positions, context: record.context });
+    if (rows.length >= limit) break;
+  }
   return (await sorted(rows, comparatorOf(criteria.orders))).map(({ key, context, positions }) => ({
     key,
     context,
@@ -42,5 +51,5 @@ export async function readRowIndexes(
   signal?: AbortSignal,
 ): Promise<ReadonlyMap<string, number>> {
   if ((await listPageKeys(engine, bucket)).length === 0) return new Map();
-  return new Map((await readOrderedRows({ engine }, bucket, signal)).map(({ key }, index) => [key, index]));
+  return new Map((await readOrderedRows({ engine }, bucket, { signal })).map(({ key }, index) => [key, index]));
 }

@@ -64,6 +64,11 @@ export class RowPlaces {
     return hasChanged;
   }
 
+  /** No row of the table has ever had a place. */
+  get isEmpty(): boolean {
+    return this.#places.size === 0;
+  }
+
   originOf(key: string): string | undefined {
     return this.#origins.get(key);
   }

@@ -201,8 +201,8 @@ function orNull(changes: readonly FieldChange[]): readonly FieldChange[] | null 
   return changes.length === 0 ? null : changes;
 }
 
-/** Gives the rows of a table without places theirs, so that a rename no longer moves a row. The next opening retries. */
+/** Gives a table its first places, so that a rename no longer moves a row. The next opening retries a failure. */
 function keepOrder({ rows, partial, places }: RecordTable): void {
-  if (rows.length > 1 && partial.length === 0 && rows.every(({ key }) => places.lacksPlace(key)))
+  if (places.isEmpty && rows.length > 1 && partial.length === 0 && rows.every(({ key }) => places.lacksPlace(key)))
     places.backfill().catch(() => undefined);
 }

@@ -83,6 +83,32 @@ async function stopped(records: Parameters<typeof openTable>[0]) {
   return { app, device, backs, told, values, open, begin, kept, room, closeWindow, changeElsewhere };
 }
 
+for (const [title, isReader, hadPlaces, backfills] of [
+  ['an editor gives a table its first places', false, false, 1],
+  ['a reader writes no places', true, false, 0],
+  ['opening a table whose rows a program has replaced writes no further places', false, true, 0],
+] as const)
+  test(title, async (context) => {
+    const { app, begin } = await stopped({ a: {}, b: {} });
+    const { rows } = app.client;
+    const appendRows = context.mock.fn(app.client.appendRows);
+    const pages = hadPlaces ? [{ id: 'old', stamp: 1, places: [['gone', '000000001V']] }] : [];
+    Object.assign(app, { isReader });
+    Object.assign(app.client, {
+      appendRows,
+      rowPlaces: () => Promise.resolve({ pages }),
+      async rows(params: Params<'rows'>) {
+        const page = await rows(params);
+        return { ...page, rows: page.rows.map((row) => ({ ...row, origin: row.key })) };
+      },
+    });
+    const { table } = await begin();
+    // The load waits for a backfill that has started.
+    await table.places.load();
+    assert.equal(appendRows.mock.callCount(), backfills);
+    table.close();
+  });
+
 test('a demoted device keeps an edited cell unsaved until it is discarded', async () => {
   const { app, device, values, begin } = await stopped({ a: { place: 'B12' } });
   device.comeBack();
