@@ -13,6 +13,16 @@ export function isOtherGap(index: number, gap: number): boolean {
   return gap !== index && gap !== index + 1;
 }
 
+/**
+ * Converts a gap between the rendered cards to a gap of `rows`. A long lane omits the cards before its last one.
+ * @param index The dragged card's index in `rendered`.
+ */
+export function gapInRows(rows: readonly string[], rendered: readonly string[], index: number, gap: number): number {
+  const indexOf = (at: number): number => rows.indexOf(rendered[at] ?? '');
+  if (!isOtherGap(index, gap)) return indexOf(index);
+  return gap < index ? indexOf(gap) : indexOf(gap - 1) + 1;
+}
+
 export class RowMoves {
   readonly #table: RecordTable;
   readonly #app: Pick<App, 'undo' | 'notify'>;

@@ -8,7 +8,7 @@
   import type { TableSession } from '../../saving/table-session.svelte.ts';
   import type { SelectionCommands } from '../../selection-commands.svelte.ts';
   import { cardColumns } from '../layout-columns.ts';
-  import { isOtherGap } from '../../order/row-moves.svelte.ts';
+  import { gapInRows, isOtherGap } from '../../order/row-moves.svelte.ts';
   import type { Dragged } from './card-drag.svelte.ts';
   import { CardMoves } from './card-moves.svelte.ts';
   import CardList from './CardList.svelte';
@@ -42,8 +42,10 @@
 
   function drop(row: TableRow, place: string, _from: unknown, y: number): void {
     const lane = lanes.find(({ id }) => id === place);
-    if (lane?.rows.includes(row) === true) reorder(row, rowMoves.move(row, lane.rows, gapAt(lane, y)));
-    else move(row, lane);
+    if (lane?.rows.includes(row) !== true) return move(row, lane);
+    const { rendered, gap } = gapAt(lane, y);
+    const keys = lane.rows.map(({ key }) => key);
+    reorder(row, rowMoves.move(row, lane.rows, gapInRows(keys, rendered, rendered.indexOf(row.key), gap)));
   }
 
   function step(row: TableRow, across: number, down: number): void {
@@ -57,16 +59,21 @@
     void moving.then(() => (moves.announcement = rowMoves.announcement));
   }
 
-  /** The gap between the lane's cards that is nearest to the pointer. */
-  function gapAt(lane: Lane, y: number): number {
-    const cards = [...(board?.children[shownLanes(lanes).indexOf(lane)]?.querySelectorAll('[data-card]') ?? [])];
-    return cards.map((card) => card.getBoundingClientRect()).filter(({ top, height }) => top + height / 2 < y).length;
+  /** The keys of the lane's rendered cards, and the gap between them that is nearest to the pointer. */
+  function gapAt(lane: Lane, y: number): { readonly rendered: readonly string[]; readonly gap: number } {
+    const element = board?.children[shownLanes(lanes).indexOf(lane)];
+    const cards = [...(element?.querySelectorAll<HTMLElement>('[data-card]') ?? [])];
+    return {
+      rendered: cards.map(({ dataset }) => dataset['card'] ?? ''),
+      gap: cards.map((card) => card.getBoundingClientRect()).filter(({ top, height }) => top + height / 2 < y).length,
+    };
   }
 
   /** The gap that a card which is dragged within its lane will move to. */
   function markedGap(lane: Lane, dragged: Dragged | null): number | undefined {
     if (dragged?.place !== lane.id || !table.isManual) return undefined;
-    const [index, gap] = [lane.rows.findIndex(({ key }) => key === dragged.key), gapAt(lane, dragged.y)];
+    const { rendered, gap } = gapAt(lane, dragged.y);
+    const index = rendered.indexOf(dragged.key);
     return index >= 0 && isOtherGap(index, gap) ? gap : undefined;
   }
 
