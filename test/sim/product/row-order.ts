@@ -2,7 +2,7 @@
 import { dragRow, readOrder } from '../../members/row-order-steps.ts';
 import { demand } from '../checkers/violation.ts';
 import { kindOf } from './content.ts';
-import { groupBy, latest, type Model, type Moment, saw } from './model.ts';
+import { groupBy, latest, type Model, type Moment } from './model.ts';
 import type { Operation } from './operation.ts';
 import { skip } from './person.ts';
 import { apiOf, nameOf, sharesPlace, type View } from './view.ts';
@@ -50,7 +50,8 @@ export async function* wrongOrder({
   readonly model: Model;
   readonly view: View;
 }): AsyncIterable<string> {
-  for (const [bucket, drags] of groupBy(dragsOf.get(world) ?? [], (drag) => drag.bucket)) {
+  const allDrags = dragsOf.get(world) ?? [];
+  for (const [bucket, drags] of groupBy(allDrags, (drag) => drag.bucket)) {
     const [first, ...others] = await Promise.all(world.devices.map((device) => readOrder(apiOf(device), bucket)));
     for (const { keys } of others)
       if (keys.join() !== first!.keys.join())
@@ -59,18 +60,13 @@ export async function* wrongOrder({
       const { thing } = item;
       const last = latest(drags.filter((drag) => drag.thing === thing));
       if (last.length === 0 || nameOf(item.place).bucket !== bucket) continue;
-      // An import places a row that it adds again, a row may be dragged in another bucket, and twins share one record.
-      const mayDiffer =
-        model.withTwins(thing).length > 1 ||
-        sharesPlace(view, item) ||
-        model
-          .events(thing)
-          .filter((event) => !last.every((drag) => saw(drag, event)))
-          .some(({ step, place }) => world.imports.has(step) || nameOf(place).bucket !== bucket);
-      if (world.exemptions.note('order: twins, and rows that were imported or left their table', thing, mayDiffer))
-        continue;
+      // Twins share one record.
+      const isTwin = model.withTwins(thing).length > 1 || sharesPlace(view, item);
+      if (world.exemptions.note('order: twins', thing, isTwin)) continue;
+      // A move of a whole table copies its places, also back to its former bucket.
+      const elsewhere = allDrags.filter((drag) => drag.thing === thing && drag.bucket !== bucket);
       const shown = first!.rows.find(({ key }) => key === nameOf(item.place).key)?.place;
-      if (!last.some(({ place }) => place === shown))
+      if (![...last, ...elsewhere].some(({ place }) => place === shown))
         yield `${thing} has the place ${shown}, to which nobody dragged it`;
     }
   }
