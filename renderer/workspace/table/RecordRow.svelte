@@ -291,6 +291,10 @@
     margin-inline: calc(-1 * var(--space-3)) calc(-1 * var(--space-2));
     cursor: grab;
   }
+  /* Without an active style, Chromium redirects a touch to the link beside the handle. */
+  .handle:active {
+    cursor: grabbing;
+  }
   .row:hover .handle,
   .active .handle {
     padding: calc((var(--row-height) - 13px) / 2) 1px calc((var(--row-height) - 13px) / 2) 3px;

@@ -115,3 +115,29 @@ test('the rows of an older table keep their order by name when one is renamed', 
   await assertOrder([page], 'Screw Nut Washer Pin Anchor');
   await close(opened);
 });
+
+test('a row of a filtered and grouped view lands where a mouse or a finger drops it', TIMEOUT, async () => {
+  const csv = 'Step,Room,Due\nF,Hall,soon\nE,Bath,soon\nD,Hall,later\nC,Hall,soon\nB,Bath,soon\nA,Hall,soon';
+  await send('POST', 'rooms/import?key=Step', csv, 'text/csv');
+  const view = { id: 'due', name: 'Due', layout: 'table', rowOrder: 'manual', groupBy: 'Room', search: 'soon' };
+  await send('PUT', 'rooms/views', JSON.stringify({ views: [view] }));
+  const opened = await stage.open('#/keys/rooms');
+  const { page } = opened;
+  await page.getByTestId('view-tab').filter({ hasText: 'Due' }).click();
+  await assertOrder([page], 'F C A E B');
+  await dragTo(row(page, 'B').getByTestId('row-handle'), row(page, 'E'), 'top');
+  await page.mouse.up();
+  await assertOrder([page], 'F C A B E');
+  const screen = await page.context().newCDPSession(page);
+  const touch = async (type: 'touchStart' | 'touchMove', target: Locator, down: number): Promise<void> => {
+    const { x, y, width, height } = (await target.boundingBox()) ?? assert.fail('not visible');
+    await screen.send('Input.dispatchTouchEvent', { type, touchPoints: [{ x: x + width / 2, y: y + height * down }] });
+  };
+  await touch('touchStart', row(page, 'A').getByTestId('row-handle'), 0.5);
+  await page.getByTestId('card-dragged').waitFor();
+  await touch('touchMove', row(page, 'C').getByTestId('cell').first(), 0.1);
+  await page.getByTestId('row-gap').waitFor();
+  await screen.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+  await assertOrder([page], 'F A C B E');
+  await close(opened);
+});
