@@ -7,6 +7,8 @@ import { isEmptyValue } from '../../../../main/shared/fields/column-types.ts';
 import { visible } from '../../../../main/shared/visible.ts';
 import type { Changes } from '../bulk-edit.ts';
 import type { RecordTable } from '../record-table.svelte.ts';
+import { orderOfView } from '../../../../main/shared/table/arrangement.ts';
+import { ALL_VIEW } from '../../../../main/shared/table/colour-rules.ts';
 import { MANUAL_ORDER, NAME_COLUMN, rowFieldValue } from '../../../../main/shared/table/rows.ts';
 import type { CellEditing, StepNotice } from '../saving/cell-editing.svelte.ts';
 import type { CellSelection } from '../saving/cell-selection.svelte.ts';
@@ -176,7 +178,9 @@ export class ColumnCommands {
     const { table } = this;
     if (table.columnFilters.has(field)) table.filterColumn(field, null);
     if (table.groupBy === field) table.groupBy = null;
-    if (table.order.column === field) table.order = MANUAL_ORDER;
+    const view = table.schema.views.find(({ id }) => id === table.colours.view && id !== ALL_VIEW);
+    if (table.order.column === field)
+      table.order = view === undefined ? MANUAL_ORDER : orderOfView(view, (other) => other !== field);
     return this.#run({
       text: t('deleted', { column: visible(label) }),
       changes: [{ column: field, set: { deleted: true } }],

@@ -3,6 +3,8 @@ import '../../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ColumnSpec } from '../../../../../../main/contract/index.ts';
+import { ALL_VIEW } from '../../../../../../main/shared/table/colour-rules.ts';
+import { BY_NAME, MANUAL_ORDER } from '../../../../../../main/shared/table/rows.ts';
 import type { StepNotice } from '../../../../../../renderer/workspace/table/saving/cell-editing.svelte.ts';
 import { openTable } from '../saving/open-table.ts';
 import { undoLast, redoLast } from '../saving/undo-last.ts';
@@ -84,4 +86,17 @@ test('a deleted column frees its label, but not its field', async () => {
   await commands.delete(specOf('b'));
   assert.deepEqual([labels(), table.rows[0]?.values['b']], [['a', 'c'], 'x']);
   assert.deepEqual([draft().labelError, draft().spec], [null, { field: 'b 2', label: 'b', kind: 'text' }]);
+});
+
+test('after its sort column is deleted, a saved view has the order that teammates see', async () => {
+  for (const [view, expected] of [
+    [ALL_VIEW, MANUAL_ORDER],
+    ['low', BY_NAME],
+  ] as const) {
+    const { table, commands, specOf } = await setUp();
+    await table.schema.change([{ view, set: { name: 'View', sort: { field: 'a', descending: false } } }]);
+    [table.colours.view, table.order] = [view, { column: 'a', isDown: false }];
+    await commands.delete(specOf('a'));
+    assert.deepEqual(table.order, expected, view);
+  }
 });
