@@ -65,8 +65,20 @@ export const MIXES: Readonly<Record<string, Readonly<Record<string, number>>>> =
     separate: 8,
     heal: 4,
   },
-  /** People drag rows, which others edit, rename, delete and restore. */
-  order: { create: 8, 'drag-row': 16, edit: 3, move: 5, delete: 3, undelete: 4, undo: 2, separate: 5, heal: 4 },
+  /** People drag rows, which others edit, rename, import again, delete and restore. */
+  order: {
+    create: 8,
+    import: 3,
+    'import-again': 3,
+    'drag-row': 16,
+    edit: 3,
+    move: 5,
+    delete: 3,
+    undelete: 4,
+    undo: 2,
+    separate: 5,
+    heal: 4,
+  },
   links: LINKS,
   unindexed: { ...LINKS, 'turn-off-search': 8 },
   /** People disagree about a field, and go on working on the row. */
