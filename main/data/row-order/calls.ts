@@ -56,7 +56,11 @@ export const ROW_ORDER_CALLS = defineCalls<EngineHost & RowsHost>()({
     async handle(host, { bucket: table, keys, backfill }) {
       const engine = engineOf(host);
       const rows = await withOrigins(engine, table, await readRows(engine, table, keys));
-      const appender = new RowAppender({ engine, rows: host.session.rows }, table, backfill === true ? 'always' : 'once');
+      const appender = new RowAppender(
+        { engine, rows: host.session.rows },
+        table,
+        backfill === true ? 'always' : 'once',
+      );
       for (const [index, row] of rows.entries()) appender.add({ ...row, index });
       return {
         pages: await appender.save(),

@@ -96,7 +96,7 @@ export interface TableExport extends Partial<Caller> {
 export async function exportTable(
   team: Engine,
   bucket: string,
-  { only, view, inManualOrder = false, me = null, mayRead, titles, base, fallback = false, onRecord }: TableExport = {},
+  { only, view, inManualOrder, me = null, mayRead, titles, base, fallback = false, onRecord }: TableExport = {},
 ): Promise<ExportedTable> {
   const engine = excusingSignedOff(team);
   const away = new OfflineDeviceCollector();
@@ -205,7 +205,7 @@ export async function exportTable(
     view === undefined
       ? { keys: only, disputed: [] }
       : await viewKeys(engine, bucket, criteria, { ...reader, versions: () => recordsOf(bucket) }, { me, mayRead });
-  const order = keys === undefined && inManualOrder && { compare: byIndex(await readRowIndexes(engine, bucket)) };
+  const order = await readListingOrder(engine, bucket, keys === undefined && inManualOrder === true);
   for await (const { key, name, found } of everyNote(
     engine,
     { ...listing, ...order, onListed: keyCells.addListed },
@@ -259,6 +259,10 @@ function checkSize(rows: number, columns: number, bytes: number): void {
       'VALUE_TOO_LARGE',
       t.phrase('exportTooManyCells', { rows: String(ROWS_MAX), columns: String(COLUMNS_MAX) }),
     );
+}
+
+async function readListingOrder(engine: Engine, bucket: string, isManual: boolean): Promise<Pick<Listing, 'compare'>> {
+  return isManual ? { compare: byIndex(await readRowIndexes(engine, bucket)) } : {};
 }
 
 interface Listing extends Pick<Walk<unknown>, 'bucket' | 'acceptsStale' | 'onAway' | 'compare'> {
