@@ -57,7 +57,7 @@ export async function startBulk(scope: Scope, init: BulkInit): Promise<Bulk> {
 
   const kindOf = (name: 'move' | 'deletion'): JobKind<BulkState> => ({
     name,
-    version: name === 'move' ? 2 : 1,
+    version: name === 'move' ? 3 : 2,
     schema: BULK_STATE,
     limits: { running: Infinity },
     describe: ({ state: { request, relinked, areAttachmentsLeft, unindexed, undoes, undoneBy } }) => ({

@@ -68,7 +68,7 @@ export const NO_TABLE_CHANGE_TALLY = { ...NO_PROGRESS, changed: 0, hereOnly: 0, 
 export function tableChangeKind(ports: ChangePorts): JobKind<TableChangeState> {
   return {
     name: 'table-change',
-    version: 3,
+    version: 4,
     schema: TABLE_CHANGE_STATE,
     describe: ({ state: { bucket, changed, hereOnly, conflicted } }) => ({
       kind: 'table-change',

@@ -50,7 +50,7 @@ export async function openDuplicates(jobs: Jobs, team: DuplicateTeam): Promise<D
   const { engine } = team;
   const runner = await jobs.open<State>({
     name: 'duplicate',
-    version: 2,
+    version: 3,
     schema: STATE,
     limits: { running: RUNNING_MAX },
     describe: ({ state: { source, bucket, title } }) => ({
