@@ -140,10 +140,15 @@ async function assertRecords(member: RunningMember, { expected, machine }: Relea
   const revive = (name: string, value: unknown): unknown => (name === 'record' && !hasOrigins ? undefined : value);
   // A fixture sorts its buckets by name, but an export lists the buckets without keys last.
   const isEmpty = (name: string): boolean => !expected.export.some((line) => line.bucket === name && 'key' in line);
-  const lines = (await member.ask('GET', '/v1/export')).text.trimEnd().split('\n');
+  const lines = (await member.ask('GET', '/v1/export')).text
+    .trimEnd()
+    .split('\n')
+    .map((line) => JSON.parse(line, revive) as { bucket: string; authors?: { memberId: string }[] });
+  // No release up to 0.10 exported the names of authors.
+  assert.ok(lines.some(({ authors }) => authors?.some(({ memberId }) => memberId === member.memberId)));
   assert.deepEqual(
     lines
-      .map((line) => JSON.parse(line, revive) as { bucket: string })
+      .map(({ authors: _, ...line }) => line)
       .filter(({ bucket }) => !bucket.startsWith('.ringleaf-') && !FILE_BUCKETS.has(bucket)),
     expected.export.toSorted((a, b) => Number(isEmpty(a.bucket)) - Number(isEmpty(b.bucket))),
   );
