@@ -146,7 +146,8 @@ describe('desktop integration', { concurrency: false }, () => {
     const { app, page } = desktop;
     await catchNotifications(app);
     await answerMessageBox(app, 0);
-    await untilState(page, { tray: true });
+    // Names appear once the member has said that it is not encrypted.
+    await untilState(page, { tray: true, keyNames: true });
     await app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.close());
     await untilIn(app, ({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.isVisible() === false);
     const item = { bucket: 'shop', key: 'a/Lathe', field: 'f', date: '2027-04-03', label: 'Oil', inDays: -2 };

@@ -75,7 +75,7 @@ const READING = new Set(
     'menu-open menu-favourite menu-copy-link menu-download menu-copies menu-choose menu-open-trash menu-open-export menu-bucket-settings',
     'open-export open-trash bucket-settings reader-dismiss settings-quorums review-conflict open-mark',
     'favourite-table copy-table-link print-table menu-favourite-table menu-copy-table-link menu-print-table',
-    'table-filter view-filter view-options column column-menu column-sort-up column-sort-down column-group save-chosen view-reset',
+    'table-filter view-filter sort-by view-options column column-menu column-sort-up column-sort-down column-group save-chosen view-reset',
     'view-tab layout-table layout-board layout-calendar due-for due-days trash-folder trash-history',
     'activity-export activity-search activity-topic settings-bucket-select settings-mirror',
     'show-table show-list keep-bucket keep-file menu-keep-local column-filter view-options-card calendar-today activity-more',
