@@ -266,7 +266,7 @@ test('a short name is readable beside its conflict, and the merge view shows lab
   const cell = page.getByRole('rowheader').filter({ has: page.getByTestId('record-conflict') });
   const overflow = (): Promise<number[]> =>
     cell.evaluate((one) => [one, ...one.children].map((part) => part.scrollWidth - part.clientWidth));
-  await soon(async () => assert.deepEqual(await overflow(), [0, 0, 0]));
+  await soon(async () => assert.deepEqual(await overflow(), [0, 0, 0, 0]));
   await screenshotThemes(page, 'short-name-conflict');
   await page.getByTestId('record-conflict').click();
   await page.getByTestId('merge-row').getByText('Thread', { exact: true }).waitFor();
