@@ -1,5 +1,6 @@
 /** Finds the programs of a desktop session on Linux. */
-import { checkPrivateBus } from './dbus.ts';
+import { spawnSync } from 'node:child_process';
+import { checkPrivateBus, SYSTEM_PYTHON } from './dbus.ts';
 import { lacksPackages } from './need.ts';
 import { findProgram } from './programs.ts';
 
@@ -9,6 +10,9 @@ const PACKAGES = { 'xdg-open': 'xdg-utils', file: 'file', xclip: 'xclip', 'dbus-
 /** @throws {Unavailable} */
 export function checkDesktopSession(): void {
   checkPrivateBus();
+  // Electron starts without this library, but shows no notifications.
+  if (spawnSync(SYSTEM_PYTHON, ['-c', 'import ctypes; ctypes.CDLL("libnotify.so.4")']).status !== 0)
+    throw lacksPackages('libnotify cannot be found', ['libnotify4']);
   const missing = Object.entries(PACKAGES).filter(([program]) => findProgram(program) === undefined);
   if (missing.length === 0) return;
   throw lacksPackages(
