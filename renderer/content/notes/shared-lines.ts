@@ -26,15 +26,18 @@ const followsOwnEdit = StateField.define<boolean>({
 });
 
 /**
- * Enter removes spaces before the cursor, and ends a list at an empty item. Where a teammate is typing, it acts as if
- * the next letter were there already.
+ * Enter removes spaces before the cursor, and ends a list at an empty item. If a teammate is typing at the cursor or in
+ * those spaces, it acts as if the next letter were there already.
  */
 const enterAfterTeammate: StateCommand = ({ state, dispatch }) => {
   const { head, empty } = state.selection.main;
-  const isTyping = ({ from, insert, cursor }: DrawnMark): boolean =>
-    from === head && (insert === '' ? cursor !== null && !state.field(followsOwnEdit) : CONTINUES_LINE.test(insert));
-  if (state.readOnly || !empty || head < state.doc.lineAt(head).to || !state.field(drawnMarks).some(isTyping))
-    return false;
+  const line = state.doc.lineAt(head);
+  const spacesFrom = line.from + line.text.trimEnd().length;
+  const isTyping = ({ from, to, insert, cursor }: DrawnMark): boolean =>
+    from <= head &&
+    to >= spacesFrom &&
+    (insert === '' ? cursor !== null && !state.field(followsOwnEdit) : CONTINUES_LINE.test(insert));
+  if (state.readOnly || !empty || head < line.to || !state.field(drawnMarks).some(isTyping)) return false;
   const typed = state.update({ changes: { from: head, insert: 'x' }, selection: { anchor: head + 1 }, filter: false });
   const withoutLetter = (entered: Transaction): void => {
     const from = entered.changes.mapPos(head, 1);

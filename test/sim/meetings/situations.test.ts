@@ -23,6 +23,18 @@ test('two people who press Enter at the end of a list, and think, get an item ea
   assert.deepEqual(await storedLines(), [['- Agenda', '- Call Tom', '- Order tubes']]);
 });
 
+test('Enter keeps a line whole whose last space a teammate is retyping', async (t) => {
+  const { team, anna, ben, cleo, stored } = await meet(t, '- Call ');
+  cleo.select(0);
+  anna.backspace();
+  await team.pass(200);
+  ben.press('Enter');
+  ben.type('Order tubes');
+  anna.type(' ');
+  anna.type('Tom');
+  assert.deepEqual(await stored(), ['- Call Tom\n- Order tubes']);
+});
+
 test('people who start on the same blank line get a line each', async (t) => {
   const { anna, ben, cleo, storedLines } = await meet(t, '- Agenda\n- ');
   anna.type('Call Tom');
