@@ -33,6 +33,8 @@ interface Named {
 
 /** Stands for the records' keys in `Order.column`, whereas `NAME_COLUMN` prefers their titles. */
 export const KEY_ORDER = '\0key';
+/** Follows a view's sort by an undeclared field. If no row has that field, it sorts by name, as the window does. */
+export const NAME_FALLBACK: Order = { column: '\0name', isDown: false };
 /** A cursor holds a value of each sorted column, and must fit into a URL. */
 const COLUMNS_MAX = { sort: 5, fields: 1_000 };
 /** One name of a list. A name with a comma stands in brackets, as in a formula. */
@@ -83,7 +85,7 @@ export function criteriaOf(
     specs,
     view,
     where,
-    orders: listed('sort') ?? (view === undefined ? [] : ordersOf(view, isKept)),
+    orders: listed('sort') ?? (view === undefined ? [] : ordersOf(view, specs, isKept)),
     fields:
       listed('fields')?.map(({ column }) => column) ??
       (viewFields && [...new Set(viewFields)].filter((field) => field !== NAME_COLUMN && isKept(field))),
@@ -122,9 +124,10 @@ function findView(views: readonly SavedView[], name: string): SavedView {
 }
 
 /** Like the window, this ignores a deleted column, which cannot change the set of rows. */
-function ordersOf(view: SavedView, isKept: (field: string) => boolean): readonly Order[] {
+function ordersOf(view: SavedView, specs: readonly ColumnSpec[], isKept: (field: string) => boolean): readonly Order[] {
   const [{ groupBy }, order] = [view, orderOfView(view, isKept)];
-  const orders = order === MANUAL_ORDER ? [order, BY_NAME] : [order];
+  const isDeclared = order.column === NAME_COLUMN || specs.some(({ field }) => field === order.column);
+  const orders = order === MANUAL_ORDER ? [order, BY_NAME] : isDeclared ? [order] : [order, NAME_FALLBACK];
   const isGrouped = groupBy !== undefined && groupBy !== order.column && isKept(groupBy);
   return isGrouped ? [{ column: groupBy, isDown: false }, ...orders] : orders;
 }

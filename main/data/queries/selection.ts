@@ -30,7 +30,7 @@ import { readSchema } from '../columns/schemas.ts';
 import type { ParsedRecord } from '../records/row-cache.ts';
 import { originsOfRows } from '../places/origins.ts';
 import { readPlaces } from '../places/pages.ts';
-import { badFormula, KEY_ORDER, unknownColumn, withSuggestion, type Criteria } from './criteria.ts';
+import { badFormula, KEY_ORDER, NAME_FALLBACK, unknownColumn, withSuggestion, type Criteria } from './criteria.ts';
 import type { Ranked } from './ranking.ts';
 import { TableSources, type MayRead, type RecordReader } from './table-sources.ts';
 
@@ -78,6 +78,7 @@ export class QuerySelection {
   /** The kind of each undeclared name in `where` whose sampled values have only one. */
   readonly #kinds = new Map<string, DeclaredKind>();
   #hasRows = false;
+  #lacksSortField = false;
 
   constructor(engine: Engine, bucket: string, criteria: Criteria, reader: RecordReader, { me, mayRead }: Caller) {
     const { specs, where, view, orders, undeclared } = criteria;
@@ -102,6 +103,7 @@ export class QuerySelection {
     const words = this.#criteria.view?.search?.trim() ?? '';
     const isManual = this.#criteria.orders.includes(MANUAL_ORDER);
     const places = isManual ? await readPlaces(this.#engine, this.#bucket) : undefined;
+    this.#lacksSortField = await this.#isSortFieldAbsent(scan);
     // As in the window, similar words match only if no row contains the search words.
     for (const matcher of [matcherOf, looseRowMatcherOf]) {
       let hasWords = words === '';
@@ -188,6 +190,16 @@ export class QuerySelection {
     return review;
   }
 
+  /** Scans until a row has the undeclared field by which the view sorts. */
+  async #isSortFieldAbsent(scan: Scan): Promise<boolean> {
+    const { orders } = this.#criteria;
+    const field = orders[orders.indexOf(NAME_FALLBACK) - 1]?.column;
+    if (field === undefined) return false;
+    for await (const records of scan())
+      if (records.some(({ row }) => row !== undefined && Object.hasOwn(row.values, field))) return false;
+    return true;
+  }
+
   async #withPlaces(rows: readonly ScannedRow[], places: Places | undefined): Promise<readonly ScannedRow[]> {
     if (places === undefined || places.size === 0) return rows;
     const records = rows.map(({ record }) => record);
@@ -248,6 +260,7 @@ export class QuerySelection {
 
   #column(name: string): TableColumn {
     const { specs } = this.#criteria;
+    if (name === NAME_FALLBACK.column) return this.#lacksSortField ? this.#column(NAME_COLUMN) : KEYS;
     if (name === KEY_ORDER) return KEYS;
     const title = titleColumn(specs);
     if (name === NAME_COLUMN) return title === undefined ? KEYS : titledColumn(title);

@@ -110,7 +110,8 @@ export function sortOrderOf({ sort, rowOrder }: Sorting): Order {
   return rowOrder === 'manual' ? MANUAL_ORDER : BY_NAME;
 }
 
-/** Ignores the sort by a column that the table no longer has. */
+/** A view whose sort column is gone is sorted by name. */
 export function orderOfView({ sort, rowOrder }: SavedView, hasColumn: (field: string) => boolean): Order {
-  return sortOrderOf({ sort: sort !== undefined && hasColumn(sort.field) ? sort : null, rowOrder: rowOrder ?? null });
+  if (sort !== undefined && !hasColumn(sort.field)) return BY_NAME;
+  return sortOrderOf({ sort: sort ?? null, rowOrder: rowOrder ?? null });
 }
