@@ -447,7 +447,10 @@ describe('other endpoints', () => {
     assert.equal((await other.ask('GET', '/v1/buckets/whole')).json().w, 'all');
     const again = (await other.ask('POST', '/v1/import', { body: backup })).json();
     assert.deepEqual([again.written, again.present, again.settings.kept], [0, 4, 1]);
-    assert.deepEqual(valuesOf((await other.ask('GET', '/v1/export')).text), valuesOf(backup));
+    const restored = valuesOf((await other.ask('GET', '/v1/export')).text);
+    const authors = restored.splice(0, 2);
+    assert.deepEqual(restored, valuesOf(backup));
+    assert.match(JSON.stringify(authors), new RegExp(`"\\.ringleaf-people","key":"authors".*${member.memberId}`));
     const raw = await other.ask('GET', `${folder}/bytes`);
     assert.deepEqual(
       [[...raw.bytes], raw.headers['content-type'], raw.headers['x-written-by']],

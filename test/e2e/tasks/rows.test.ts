@@ -110,11 +110,11 @@ test('Enter leads to the next new row, and Tab into its cells', TIMEOUT, async (
   await page.getByTestId('new-record-name').pressSequentially('D\nC\nA');
   await page.keyboard.press('Tab');
   await page.keyboard.type('5\nB\n');
-  await assertNames('A,B,C,D');
+  await assertNames('D,C,A,B');
   await assertStored('Typed', 'A', 'Price', 5);
   await soon(async () => assert.equal(await page.getByTestId('new-record-name').inputValue(), ''));
   await page.keyboard.press('Control+z');
-  await assertNames('A,C,D');
+  await assertNames('D,C,A');
   await close(opened);
 });
 
