@@ -17,10 +17,11 @@ import type { Engine } from '../../base/engine/engine.ts';
 import { unlessRefused } from '../../base/engine/outcomes.ts';
 import { type Keys, mergesAutomatically, openKeys, readLocal } from '../../base/engine/keys.ts';
 import type { EngineStep, KeyEngine } from '../../base/engine/steps.ts';
+import { hasFileExtension } from '../../base/formats/name-type.ts';
 import { savedRows, type SavedRows, savedValueOrUndefined } from '../../base/runtime/saved.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { type Progress, repeat, WorkQueue } from '../../base/runtime/work-queue.ts';
-import type { KeyName } from '../../contract/index.ts';
+import type { KeyName, WrittenTarget } from '../../contract/index.ts';
 import { isFile, languageOf } from '../../shared/content-type.ts';
 import { distinctNames } from '../../shared/links/graph.ts';
 import { isSameKey, keyId, keyNameOf } from '../../shared/same-key.ts';
@@ -76,7 +77,7 @@ interface LateLinksInit {
   readonly ports: Keys;
   readonly links: Pick<Links, 'scan' | 'resolve' | 'planRedirect'>;
   readonly linkWrites: WriteListeners;
-  /** Receives a note to which this device has added a link that leads nowhere. */
+  /** Receives a note to which this device has added a link to a missing file. */
   readonly onDeadLink: (note: KeyName) => void;
   readonly self: string;
 }
@@ -215,7 +216,9 @@ class LateLinks {
     if (origin === undefined) return;
     // A write must not scan a table.
     const { resolved } = await links.resolve({ note: name, targets }, { byTitle: false });
-    if (resolved.includes(null)) this.#init.onDeadLink(name);
+    // The check updates the index, which a link to a note that is yet to be written must not cost.
+    const mayNameFile = ({ kind, target }: WrittenTarget): boolean => kind === 'address' || hasFileExtension(target);
+    if (targets.some((link, at) => resolved[at] === null && mayNameFile(link))) this.#init.onDeadLink(name);
     const mutations = [];
     for (const [at, { kind, target: written }] of targets.entries()) {
       const to = resolved[at];
