@@ -37,6 +37,7 @@ function execute(command: Command): Outcome {
     };
   }
   if (command.kind !== 'list') throw new Error(command.kind);
+  if (command.bucket !== 'b') return { kind: 'listed', entries: [], next: undefined, partial: [] };
   const from = Number(command.after ?? -1) + 1;
   const keys = Array.from({ length: Math.min(command.limit, rows - from) }, (_, at) => String(from + at));
   return {
