@@ -121,7 +121,10 @@ test('a row is merged, typed into, printed and listed with the values of its tab
   const manual = { headers: { 'content-type': 'application/octet-stream' }, body: 'x' };
   await answered(() => stage.member().ask('PUT', pathOf('stock', 'Manual.bin'), manual));
   await page.getByTestId('show-list').click();
-  await shows('[data-testid=key-line]', /^In stock: 7 · Due: .* · Price: €32\.50 · Supplier: Miller · Group: Glue\|File, 1 B$/);
+  await shows(
+    '[data-testid=key-line]',
+    /^In stock: 7 · Due: .* · Price: €32\.50 · Supplier: Miller · Group: Glue\|File, 1 B$/,
+  );
   await page.getByTestId('key-row').filter({ hasText: 'Bell' }).click();
   await page.getByTestId('open-history').click();
   await shows('[data-testid=history-save]', /Price €31\.00 → €32\.50/);
