@@ -233,9 +233,11 @@ test('the order survives exports, duplicates and backups', async (t) => {
     assert.deepEqual(await orderOf(device), expected, device.name);
   }
   const dir = join(team.dir, 'export');
-  await ada.call('awaitFolderExport', { id: (await ada.call('startFolderExport', { bucket, dir })).id });
+  const exporting = { id: (await ada.call('startFolderExport', { bucket, dir })).id };
+  await team.until(async () => assert.equal((await ada.call('awaitFolderExport', exporting)).state, 'done'));
   const device = await newTeam('files');
-  await device.call('awaitFileImport', { id: (await device.call('startFileImport', { bucket, paths: [dir] })).id });
+  const importing = { id: (await device.call('startFileImport', { bucket, paths: [dir] })).id };
+  await team.until(async () => assert.equal((await device.call('awaitFileImport', importing)).state, 'done'));
   assert.deepEqual(await orderOf(device), expected);
 });
 
