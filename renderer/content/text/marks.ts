@@ -2,7 +2,7 @@
 import type { TypedSplice, TypingWindow } from '../../../main/contract/index.ts';
 import { insertionAt, isBlankAt, LINE_BREAK, rebasePiece, separated, standsFirst, type Piece } from './rebase.ts';
 import { withoutRivals, type Typing } from './rival-marks.ts';
-import { applySplices, goesFirst, rebaseTyping, type SavedText, type Typist } from './unsaved.ts';
+import { applySplices, authorAt, goesFirst, rebaseTyping, type SavedText, type Typist } from './unsaved.ts';
 
 /** An insertion at `from`, a deletion from `from` to `to`, or just a cursor. */
 export interface Mark extends Piece {
@@ -27,17 +27,21 @@ export function computeTypingMarks(
     .sort(
       (a, b) =>
         a.piece.from - b.piece.from ||
-        (standsFirst(a.piece.insert, b.piece.insert, goesFirst(a.other, b.other, by)) ? -1 : 1),
+        (standsFirst(a.piece.insert, b.piece.insert, goesFirst(a.other, b.other, authorAt(saved, a.piece.from)))
+          ? -1
+          : 1),
     );
   const pieces = typing.map(({ piece }) => piece);
   /** A local edit that others have made too stands where the first of them puts it. */
   const ownerAt = (from: number): Typist => {
     const own = mine.find((one) => one.from === from && isShareable(text, one));
     const twin = own && typing.find(({ piece }) => isSameSplice(own, piece))?.other;
-    return twin !== undefined && goesFirst(twin, self, by) ? twin : self;
+    return twin !== undefined && goesFirst(twin, self, authorAt(saved, from)) ? twin : self;
   };
   const marks = typing.flatMap(({ piece, other, source }, at) => {
-    const isFirst = standsFirst(piece.insert, insertionAt(mine, piece.from), goesFirst(other, ownerAt(piece.from), by));
+    const rival = insertionAt(mine, piece.from);
+    const author = rival === '' ? by : authorAt(saved, piece.from);
+    const isFirst = standsFirst(piece.insert, rival, goesFirst(other, ownerAt(piece.from), author));
     const earlier = pieces.slice(0, at);
     const isRepeated = isShareable(text, piece) && [...mine, ...earlier].some((one) => isSameSplice(one, piece));
     const drawn = isRepeated

@@ -35,6 +35,23 @@ test('Enter keeps a line whole whose last space a teammate is retyping', async (
   assert.deepEqual(await stored(), ['- Call Tom\n- Order tubes']);
 });
 
+test('a sentence that was saved in part stays whole after a save elsewhere', async (t) => {
+  const { team, anna, ben, stored } = await meet(t, 'List\n\nSummary:');
+  anna.type(' Anna ');
+  await team.run(anna.entry.save());
+  await team.pass(1_000);
+  ben.select(4);
+  ben.type(' of tasks');
+  await team.run(ben.entry.save());
+  await team.pass(1_000);
+  anna.type('agrees.');
+  ben.select(ben.text.length);
+  ben.type(' Ben too.');
+  await team.pass(200);
+  const text = 'List of tasks\n\nSummary: Anna agrees. Ben too.';
+  assert.deepEqual([anna.drawn, ben.drawn, ...(await stored())], [text, text, text]);
+});
+
 test('people who start on the same blank line get a line each', async (t) => {
   const { anna, ben, cleo, storedLines } = await meet(t, '- Agenda\n- ');
   anna.type('Call Tom');
