@@ -1,4 +1,4 @@
-/** What people see after a backup is restored: its authors, and the Trash. */
+/** Tests the authors and the Trash of a restored backup. */
 import assert from 'node:assert/strict';
 import { Readable } from 'node:stream';
 import { test, type TestContext } from 'node:test';

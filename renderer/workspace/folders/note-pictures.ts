@@ -134,7 +134,7 @@ function mayEmbed({ contentType }: Row): boolean {
   return ['Note', 'Record'].includes(recordKindOf(contentType));
 }
 
-/** What each note embeds, by its key. A note that cannot be read is left out. */
+/** The files that each note embeds, by the note's key. Omits notes that cannot be read. */
 async function fetchTargets({ api, bucket }: SummaryPorts, notes: readonly Row[]): Promise<Map<string, Targets>> {
   const { summaries } = await api
     .summaries({ bucket, keys: notes.map(({ key }) => key) })

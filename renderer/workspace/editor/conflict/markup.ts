@@ -3,7 +3,7 @@ import type { Extension } from '@codemirror/state';
 import type { Attachment } from 'svelte/attachments';
 import type { ChecklistItem } from '../../../content/forms/checklist.ts';
 
-/** What a `ConflictMark` draws. */
+/** The state that a `ConflictMark` draws. */
 export interface MarkParts {
   /** The id of the decision. */
   readonly id: string;
