@@ -3,7 +3,7 @@ import { isUtf8 } from 'node:buffer';
 import { isInternalBucket, type ReadOutcome, type ReadSibling } from '../../../p2p/index.ts';
 import { isByMember } from '../../../p2p/write-id.ts';
 import { readText } from '../../base/formats/charset.ts';
-import { areRivalCsvFiles } from '../../base/formats/csv-stocktakings.ts';
+import { areRivalSiblings } from '../../base/formats/stored-stocktakings.ts';
 import { isJsonType } from '../../shared/type-essence.ts';
 import { fileFactsOf } from '../../base/formats/manifest.ts';
 import { hasFileExtension } from '../../base/formats/name-type.ts';
@@ -48,6 +48,6 @@ export function joinEqual(name: KeyName, read: ReadOutcome): Joined | undefined 
   const { value, contentType } = first;
   const isEqual = (one: ReadSibling): boolean =>
     one.value !== undefined && one.contentType === contentType && Buffer.compare(one.value, value) === 0;
-  const areOne = siblings.every(isEqual) && siblings.every(continuesRecord) && !areRivalCsvFiles(siblings, read);
+  const areOne = siblings.every(isEqual) && siblings.every(continuesRecord) && !areRivalSiblings(siblings, read);
   return areOne ? { value, contentType } : undefined;
 }

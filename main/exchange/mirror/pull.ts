@@ -3,7 +3,7 @@ import { asLastChanged, type IndexEntry, type ReadOutcome } from '../../../p2p/i
 import { ApiError } from '../../contract/api-error.ts';
 import { pathOfKey } from '../../base/disk/paths.ts';
 import { hashOfBytes } from '../../base/formats/content-hash.ts';
-import { areRivalCsvFiles } from '../../base/formats/csv-stocktakings.ts';
+import { areRivalSiblings } from '../../base/formats/stored-stocktakings.ts';
 import { stillArriving, hasDeparted, findMoveSource } from '../../data/moves/index.ts';
 import { t } from '../../shared/messages/mirror.ts';
 import { planSideFile } from './databases/delivery.ts';
@@ -95,7 +95,8 @@ async function planKeyPull(space: Workspace, key: string, pulling: Pulling): Pro
   // A move writes its new key first. Waiting once for the old key's deletion lets the file be renamed.
   if (entries.length === 0 && !space.unfetched.all.has(key) && (await comesFromFile(space, read)))
     throw stillArriving();
-  const shown = shownIn(await withAllAdditions(team.moves, name, read));
+  const aligned = await withAllAdditions(team.moves, name, read);
+  const shown = shownIn(aligned);
   const plan: Plan = { swaps: [], kept: [] };
   if (shown.length === 0) {
     for (const old of entries) await planLeaving(space, old, pulling, plan);
@@ -111,7 +112,7 @@ async function planKeyPull(space: Workspace, key: string, pulling: Pulling): Pro
   }
   return (
     (await planSideFile(space, key, read)) ??
-    planFiles(space, key, { read, shown, listed: listedAs(row, read) }, pulling.names)
+    planFiles(space, key, { read: aligned, shown, listed: listedAs(row, read) }, pulling.names)
   );
 }
 
@@ -166,7 +167,7 @@ async function planFiles(
 
 /** The equal siblings that a save of their file replaces. Of equal takings it replaces one, so that the others still count. */
 function continuedBy({ bucket }: Workspace, old: Entry | undefined, equal: Version[], read: ReadOutcome): Version[] {
-  if (!areRivalCsvFiles(equal, read)) return equal;
+  if (!areRivalSiblings(equal, read)) return equal;
   const shown = equal.filter((one) => old !== undefined && hasShown(bucket, old, one));
   return shown.length > 0 ? shown : equal.slice(0, 1);
 }

@@ -14,14 +14,14 @@ import { asLastChanged, covers, EMPTY_CONTEXT, union, unionOf, withLastChange } 
 import type { CausalContext, ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
 import { createWriteId } from '../../../p2p/write-id.ts';
 import { checkFileSize, type EncodedManifest } from '../../data/files/uploads.ts';
+import { needsAligning } from '../../base/formats/aligning.ts';
 import { fileDateOf } from '../../base/disk/dates.ts';
 import { exactStat } from '../../base/disk/spelling.ts';
-import { areRivalCsvFiles } from '../../base/formats/csv-stocktakings.ts';
+import { isSiblingStocktaking, mayHoldCounts } from '../../base/formats/stored-stocktakings.ts';
 import { typeOfName } from '../../base/formats/name-type.ts';
 import { toKey } from '../../base/formats/names.ts';
 import { covering, dotOf, hashOfParts, isLive } from '../../base/formats/versions.ts';
 import { hasDeparted, stillArriving, marksWithoutBase } from '../../data/moves/index.ts';
-import { isCsv } from '../../shared/csv/separator.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
 import { HISTORY_KEYS } from '../../base/engine/groups.ts';
 import { hashed, hashOfBytes, hashOfChunks } from '../../base/formats/content-hash.ts';
@@ -194,7 +194,7 @@ async function prepare(space: Workspace, given: Entry, stat: Stat): Promise<Writ
   if (followed !== undefined) return { set: [followed] };
   // As a new file, the save becomes a sibling. An empty hash means that the user has resolved a conflict.
   if (entry.hasReusedPath && entry.hash !== '') return prepare(space, { ...newEntry(path, key), contentType }, stat);
-  const same = (await siblingsHeldBy(space, file, read)).filter((one) => !isConcurrentCsv(space, entry, one));
+  const same = (await siblingsHeldBy(space, file, read)).filter((one) => !mayBeOtherTaking(space, entry, one));
   await requireJoinable(space, entry, same);
   if (hasUnknownBase(entry, hash, bytes, same)) return prepareSibling(space, entry, stat);
   const dropped = droppedBy(bucket, entry, same, read);
@@ -222,8 +222,7 @@ async function prepare(space: Workspace, given: Entry, stat: Stat): Promise<Writ
 
 function planWrite(space: Workspace, entry: Entry, save: ReadSave): Write {
   const { file, stat, stored, read, same, marks } = save;
-  const repeating = alsoReplaced(entry, read);
-  const replaced = covering(read !== undefined && areRivalCsvFiles(repeating, read) ? [] : repeating);
+  const replaced = covering(alsoReplaced(entry, read).filter((one) => !mayHaveCounted(space, entry, one, read)));
   // An unchanged file that joins its deleted key again must not pass for a retry of its first write.
   const origin = entry.base === '' && replaced.upper.size > 0 ? { ...entry, past: encodePast(replaced) } : entry;
   const writeId = writeIdOf(space, origin, stat.stamp, stored.value);
@@ -312,12 +311,12 @@ async function siblingsHeldBy({ bucket, disk }: Workspace, file: Entry, read?: R
 }
 
 /**
- * Whether the version is a teammate's CSV file that was saved concurrently with this file. Equal bytes may then be two
- * takings from a stock, so the save is written, and the members decide whether to join it.
+ * Whether the version is a teammate's record or CSV file that was saved concurrently with this file. Equal bytes may
+ * then be two takings from a stock, so the save is written, and the members decide whether to join it.
  */
-function isConcurrentCsv({ bucket, team, ledger }: Workspace, entry: Entry, version: Version): boolean {
+function mayBeOtherTaking({ bucket, team, ledger }: Workspace, entry: Entry, version: Version): boolean {
   const isEdit = entry.base !== '' && entry.hash !== '';
-  if (!isEdit || !isCsv(version.contentType) || !mergesAutomatically(team.moves, bucket)) return false;
+  if (!isEdit || !mayHoldCounts(version.contentType) || !mergesAutomatically(team.moves, bucket)) return false;
   const isOwn = asLastChanged(version).writtenBy === team.moves.self;
   return !isOwn && ![entry, ...ledger.of(entry.key)].some((one) => hasShown(bucket, one, version));
 }
@@ -383,6 +382,12 @@ function alsoReplaced({ base }: Entry, read: ReadOutcome | undefined): readonly 
   const siblings = read?.siblings ?? [];
   if (base === '') return siblings.some(isLive) ? [] : siblings;
   return siblings.filter(({ value }) => value !== undefined && hashOfBytes(value) === base);
+}
+
+/** Whether a sibling may have changed a count, although it has the value that the file continues. */
+function mayHaveCounted({ bucket }: Workspace, entry: Entry, one: ReadSibling, read?: ReadOutcome): boolean {
+  if (read === undefined || !isVersion(one)) return false;
+  return hasUnseenAddition(bucket, entry, one) || needsAligning(read) || isSiblingStocktaking(one, read);
 }
 
 /** A retry has the same id, also after a crash. */

@@ -59,13 +59,13 @@ export function hasShown(bucket: string, entry: Entry, { dot }: ReadSibling): bo
 /** Applies all additions to each sibling and marks them in its past, so that any sibling can resolve the conflict. */
 export async function withAllAdditions(keys: Keys, name: KeyName, read: ReadOutcome): Promise<ReadOutcome> {
   if (!needsAligning(read) || !mergesAutomatically(keys, name.bucket)) return read;
-  const siblings = (await alignedRead(read, counted.bind(undefined, keys, name))).siblings.map(
-    async ({ version, ...record }) =>
-      isVersion(version)
-        ? { ...version, past: union(version.past, await marksFor(keys, name, version.past, record)) }
-        : version,
+  const aligned = await alignedRead(read, counted.bind(undefined, keys, name));
+  const siblings = aligned.siblings.map(async ({ version, ...record }) =>
+    isVersion(version)
+      ? { ...version, past: union(version.past, await marksFor(keys, name, version.past, record)) }
+      : version,
   );
-  return { ...read, siblings: await Promise.all(siblings) };
+  return { ...aligned.read, siblings: await Promise.all(siblings) };
 }
 
 /**

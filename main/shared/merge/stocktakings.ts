@@ -1,11 +1,16 @@
 /** Two people who each set a stock from 10 to 9 write equal versions, but may have taken two. A user has to decide. */
 import type { ColumnSpec } from '../../contract/data/tables.ts';
+import { comparedMeaningOf, readCell } from '../csv/cell-meaning.ts';
 import { csvRows } from '../csv/csv-rows.ts';
 import { fileSeparator, isCsv, SEPARATOR_LINE } from '../csv/separator.ts';
 import { isPlainNumber } from '../fields/column-types.ts';
-import { readingsOf } from './amounts.ts';
+import { groupBy } from '../group-by.ts';
 import { isObject, member } from './json-value.ts';
 import { columnOf, type EqualVersions, groupEqual, mergeKindOf, type MergeKind, type Version } from './versions.ts';
+
+type Rows = readonly (readonly string[])[];
+
+const MONEY_OR_PERCENT = /[%\p{Sc}]/u;
 
 /** Whether a record or a CSV file has another number than its base where that may be a count. An import takes nothing. */
 export function isStocktaking(version: Version, base: Version, specs: readonly ColumnSpec[] = []): boolean {
@@ -20,34 +25,37 @@ export function isStocktaking(version: Version, base: Version, specs: readonly C
   });
 }
 
-/** Equal files with more or fewer rows than their base are copies of one file, and not the work of two people. */
+/** Whether a CSV cell may hold a count. As in a table, two people who set the same date or price agree. */
+export function mayBeCount(text: string): boolean {
+  const { kind } = readCell(text);
+  return kind === 'number' ? !MONEY_OR_PERCENT.test(text) : kind !== 'date' && /\d/.test(text);
+}
+
+/** Whether rows were replaced by rows with other counts. A file does not say which rows are the same item. */
 function changesCount(version: Version, base: Version): boolean {
   const [before = [], after = []] = [base, version].map(filledRowsOf);
-  return before.length === after.length && after.some((cells, at) => isRecounted(cells, before[at]));
+  const removed = without(before, after);
+  const counts = countsIn(without(after, before));
+  return removed.length > 0 && counts.length > 0 && JSON.stringify(counts) !== JSON.stringify(countsIn(removed));
 }
 
 /** A spreadsheet may add or drop empty rows and the separator line when it saves. */
-function filledRowsOf({ value, contentType }: Version): readonly (readonly string[])[] {
+function filledRowsOf({ value, contentType }: Version): Rows {
   const text = value ?? '';
   const rows = csvRows(text.replace(SEPARATOR_LINE, ''), fileSeparator(text, contentType));
   return Array.from(rows, ({ cells }) => cells).filter((cells) => cells.some(Boolean));
 }
 
-/** A row whose first cell changes along with another is a different item. */
-function isRecounted(cells: readonly string[], old: readonly string[] = []): boolean {
-  const changed = [...cells.keys()].filter((at) => cells[at] !== old[at]);
-  return (changed[0] !== 0 || changed.length === 1) && changed.some((at) => areOtherNumbers(cells[at], old[at]));
+/** The multiset difference: `rows` minus `others`. */
+function without(rows: Rows, others: Rows): Rows {
+  const grouped = (all: Rows) => groupBy(all, (cells) => JSON.stringify(cells));
+  const equal = grouped(others);
+  return [...grouped(rows)].flatMap(([key, group]) => group.slice(equal.get(key)?.length ?? 0));
 }
 
-/** A respelling, such as `12.50` to `12.5`, is the same number. */
-function areOtherNumbers(text = '', old = ''): boolean {
-  const [after, before] = [bareValuesOf(text), bareValuesOf(old)];
-  return after.length > 0 && before.length > 0 && !after.some((value) => before.includes(value));
-}
-
-/** The possible values of a number without a unit. */
-function bareValuesOf(text: string): readonly number[] {
-  return /^[-\d.,'’\s]+$/.test(text) ? readingsOf(text.trim(), undefined).map(({ value }) => value) : [];
+/** The counts by their meaning, so that `12.50` equals `12.5`. */
+function countsIn(rows: Rows): readonly string[] {
+  return rows.flat().flatMap((cell) => (mayBeCount(cell) ? comparedMeaningOf(readCell(cell), undefined) : []));
 }
 
 /** Whether several of these equal versions are stocktakings. */

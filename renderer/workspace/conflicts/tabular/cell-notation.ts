@@ -1,7 +1,7 @@
 /** Rewrites a number or a date from the notation of one version's column into that of another. Its meaning stays. */
 import { splitTime, withFullYear } from '../../../../main/shared/fields/spellings.ts';
 import { dayPart } from '../../../../main/shared/time-of-day.ts';
-import { meaningOf, readCell, type Convention } from './cell-meaning.ts';
+import { meaningOf, readCell, type Convention } from '../../../../main/shared/csv/cell-meaning.ts';
 
 /** The number and date format of one column in one version. */
 export interface ColumnNotation {

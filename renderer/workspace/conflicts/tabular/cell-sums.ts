@@ -1,7 +1,7 @@
 /** Adds up the changes to a number in a CSV file, and writes the sum as the versions write their numbers. */
 import { cellOf, decimals, sumConcurrentChanges, type Cell } from '../../../../main/shared/merge/decision.ts';
 import { textIn } from '../../../../main/shared/merge/text-merge.ts';
-import { CONVENTIONS, readCell, type Convention } from './cell-meaning.ts';
+import { CONVENTIONS, readCell, type Convention } from '../../../../main/shared/csv/cell-meaning.ts';
 import type { NumberFormat } from './row-decision.ts';
 
 interface CellSum {

@@ -1,7 +1,8 @@
 /** Groups the aligned rows of a CSV file into passages, and writes the results that a passage can have. */
+import { readCell } from '../../../../main/shared/csv/cell-meaning.ts';
 import type { Why } from '../../../../main/shared/merge/decision.ts';
 import { withOtherNumbers } from '../../../../main/shared/merge/merge-law.ts';
-import { readCell } from './cell-meaning.ts';
+import { mayBeCount } from '../../../../main/shared/merge/stocktakings.ts';
 import { passageLine, writtenCell, type CsvFormat, type WrittenCell } from './csv-file.ts';
 import { comparedAsWritten, spelledCells, type MergedRow, type Spelling } from './csv-spelling.ts';
 import type { MeantRow } from './csv-versions.ts';
@@ -37,8 +38,6 @@ export interface EditedCell {
   /** `undefined` if the cell is not disputed. */
   readonly why: Why | undefined;
 }
-
-const MONEY_OR_PERCENT = /[%\p{Sc}]/u;
 
 export function runsOf(base: Rows, versions: readonly Rows[], guarded: Rows): readonly Run[] {
   const { slots, disputes } = alignRows(base, versions, { guarded, replacementsIn: comparedAsWritten });
@@ -80,13 +79,8 @@ function cellDispute(base: MeantRow, [first, ...others]: EditedCell['changed'], 
   if (others.length === 0) return undefined;
   if (others.some((row) => !isSameCell(row, first, column))) return 'changed-differently';
   const [before = '', after = ''] = [base.values[column], first.values[column]];
-  const { kind } = readCell(after);
-  // As in a table, two people who set the same date or price agree. A bare number may be a stock.
-  const mayCount =
-    kind === 'number'
-      ? !MONEY_OR_PERCENT.test(after)
-      : kind !== 'date' && withOtherNumbers([before], [after]).length > 0;
-  return mayCount ? 'same-number' : undefined;
+  const hasOtherNumber = readCell(after).kind === 'number' || withOtherNumbers([before], [after]).length > 0;
+  return hasOtherNumber && mayBeCount(after) ? 'same-number' : undefined;
 }
 
 function isSameCell(a: MeantRow, b: MeantRow, column: number): boolean {

@@ -13,7 +13,7 @@ import {
   readCell,
   type Convention,
   type Readings,
-} from './cell-meaning.ts';
+} from '../../../../main/shared/csv/cell-meaning.ts';
 import { dateNotationOf, type ColumnNotation } from './cell-notation.ts';
 import { cellsOf, formatOf, sourceRows, type SourceRow } from './csv-file.ts';
 

@@ -2,8 +2,8 @@
  * Reads what a cell of a CSV file means, so that `12.5` equals `12.50`, and `3/4/26` equals `2026-03-04`. Codes such as
  * `007`, `+4930123` and `1E5` are texts, and a unit is part of its number.
  */
-import { booleanOf, parseDateToIso, splitTime, withFullYear } from '../../../../main/shared/fields/spellings.ts';
-import { readAmount, type DecimalMark } from '../../../../main/shared/merge/amounts.ts';
+import { booleanOf, parseDateToIso, splitTime, withFullYear } from '../fields/spellings.ts';
+import { readAmount, type DecimalMark } from '../merge/amounts.ts';
 
 /** 0 reads a decimal point, and the day before the month. 1 reads a decimal comma, and the month before the day. */
 export type Convention = 0 | 1;
