@@ -20,8 +20,8 @@ import { type Ringleaf, startRingleaf } from './ringleaf.ts';
 const NOTE_CHARS = 20_000;
 const LINKED_NOTES = 10;
 const WORDS = 3_000;
-/** Long enough for the indexing that follows the last save. */
-const AFTER_SECONDS = 9;
+/** Long enough for the indexing that follows the last save, which may first start the index's thread. */
+const AFTER_SECONDS = 11;
 const WARM_UP_SAVES = 10;
 const KEY = 'Plan.md';
 
