@@ -5,6 +5,9 @@
  * `coordinator-choice.ts` orders the primaries. Slow ones are tried last. A narrow link looks prompt while it is idle,
  * so a file part also moves on to the next primary once other parts have overtaken it. A primary's time does not
  * end while the write is queued behind this member's batches (`queued-writes.ts`).
+ *
+ * In a busy team every primary is slow, so a late success counts. The client learns of it only when the current primary
+ * has replied or its time is over, because that primary could otherwise apply the write after the client's next ones.
  */
 import { PARTS_BUCKET } from '../buckets.ts';
 import { contextToken } from '../causality/context-token.ts';
@@ -26,7 +29,7 @@ import { isSmall, isStrict } from './put-request.ts';
 import { addToBacklog, backlogExtensionMs } from './queued-writes.ts';
 import { transferBytes } from './write-rate.ts';
 
-/** The fraction of the remaining time that each primary gets to reply. */
+/** The fraction of the remaining time that a primary gets to reply, unless nothing can follow it. */
 const SHARE_OF_TIME = 0.4;
 /** A smaller value says nothing about the rate of a link. */
 const LARGE_PART_BYTES = 256 * 1024;
@@ -39,6 +42,14 @@ interface Forwarding extends Retryable {
   isRefused: boolean;
   /** The time that the write has waited for the backlog. The remaining primaries keep their share of the timeout. */
   extendedMs: number;
+  /** The ids of the requests whose time is over. */
+  readonly overdue: number[];
+  lateSuccess: Answer | undefined;
+}
+
+interface Answer {
+  readonly from: MemberId;
+  readonly reply: MessageOf<'forward-put-reply'>;
 }
 
 /** Routes this device's writes to their coordinator. */
@@ -80,6 +91,8 @@ export class PutRouter {
         attempt,
         isRefused: false,
         extendedMs: 0,
+        overdue: [],
+        lateSuccess: undefined,
       },
       this.#choice.order(request, primaries),
     );
@@ -103,7 +116,8 @@ export class PutRouter {
   }
 
   #forward(forwarding: Forwarding, primaries: readonly MemberId[]): void {
-    const { request, context, startedMs, extendedMs } = forwarding;
+    const { request, context, startedMs, extendedMs, lateSuccess } = forwarding;
+    if (lateSuccess !== undefined) return this.#respond(forwarding, lateSuccess);
     const leftMs = Math.max(0, Math.floor(startedMs + request.timeoutMs + extendedMs - this.#kernel.now.nowMs));
     const isSloppy = !isStrict(request);
     const alive = primaries.filter((member) => this.#team.liveness(member) === 'alive');
@@ -111,18 +125,20 @@ export class PutRouter {
     const suspects = isSloppy ? [] : primaries.filter((member) => this.#team.liveness(member) === 'suspect');
     const [next, ...others] = [...this.#team.slowPeers.last(alive, (member) => member), ...suspects];
     if (next === undefined) {
+      this.#forgetOverdue(forwarding);
       const forwardingMs = this.#kernel.now.nowMs - startedMs;
       if (isSloppy) this.#puts.coordinate({ ...request, timeoutMs: leftMs, forwardingMs });
       else this.#retryOrRefuse(forwarding);
       return;
     }
     const { ref, value, contentType, w, sloppy, writeId, writtenBy } = request;
-    const shareMs = Math.ceil(leftMs * SHARE_OF_TIME);
+    const isLastResort = !isSloppy && others.length === 0 && !mayRetry(this.#kernel, this.#team, forwarding);
+    const shareMs = isLastResort ? leftMs : Math.ceil(leftMs * SHARE_OF_TIME);
     const alternatives = others.filter((member) => alive.includes(member));
     const ended = this.#choice.sent(next, request);
     const dequeued = addToBacklog(this.#team, request, next, transferBytes(request));
     const stopWaiting = this.#awaitPrimary(forwarding, next, { shareMs, alternatives }, () => {
-      this.#kernel.forget(id);
+      forwarding.overdue.push(id);
       ended(false);
       dequeued?.(false);
       this.#team.prober.probe(next);
@@ -149,8 +165,12 @@ export class PutRouter {
     } as const;
     // A large value stays on the quorum lane, whose order reveals an outdated write (`FailureDetector.mayBeLate`).
     const id = this.#kernel.request(next, laneOfBucket(ref.bucket), message, (reply) => {
-      stopWaiting();
       const answer = reply?.kind === 'forward-put-reply' ? reply : undefined;
+      if (forwarding.overdue.includes(id)) {
+        if (answer?.outcome === 'written') forwarding.lateSuccess = { from: next, reply: answer };
+        return;
+      }
+      stopWaiting();
       ended(answer?.outcome === 'written');
       dequeued?.(reply !== undefined);
       forwarding.isRefused ||= answer !== undefined && isRefusal(answer);
@@ -158,12 +178,21 @@ export class PutRouter {
       const hasAlternative = others.length > 0 || w === 'any';
       const isFinal = answer !== undefined && !isRefusal(answer) && (answer.outcome !== 'read-only' || !hasAlternative);
       if (!isFinal) return this.#forward(forwarding, others);
-      this.#kernel.emit({
-        kind: 'trace',
-        event: { kind: 'write-forwarded', to: next, bucket: ref.bucket, key: ref.key },
-      });
-      request.respond(forwardedPutOutcome(answer, this.#team.self, w === 'any'));
+      const late = answer.outcome === 'written' ? undefined : forwarding.lateSuccess;
+      this.#respond(forwarding, late ?? { from: next, reply: answer });
     });
+  }
+
+  #respond(forwarding: Forwarding, { from, reply }: Answer): void {
+    const { request } = forwarding;
+    const { bucket, key } = request.ref;
+    this.#forgetOverdue(forwarding);
+    this.#kernel.emit({ kind: 'trace', event: { kind: 'write-forwarded', to: from, bucket, key } });
+    request.respond(forwardedPutOutcome(reply, this.#team.self, request.w === 'any'));
+  }
+
+  #forgetOverdue({ overdue }: Forwarding): void {
+    for (const id of overdue) this.#kernel.forget(id);
   }
 
   /** Calls `giveUp` when the primary's time is over. Returns a function that cancels the wait. */

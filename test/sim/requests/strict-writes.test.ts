@@ -173,3 +173,55 @@ test('QP-5 a former primary does not count itself', () => {
   lab.until('the request is answered', () => outcome() !== undefined);
   assert.deepEqual(outcome(), { kind: 'unreachable', needed: 2, acks: 1, durable: 1 });
 });
+
+/** Starts a put at a non-owner, and holds back everything that the owners send to that member. */
+function putWithHeldReplies(): {
+  readonly lab: Lab;
+  readonly outcome: () => Outcome | undefined;
+  readonly release: (owner: number) => void;
+  /** For each owner that got the write, whether its reply is still awaited. */
+  readonly awaited: () => readonly boolean[];
+} {
+  const {
+    lab,
+    primaries,
+    others: [one],
+  } = team();
+  const ids: number[] = [];
+  lab.onMessage = (_from, _to, message) => {
+    if (message.kind === 'forward-put') ids.push(message.id);
+  };
+  const releases = primaries.map((owner) => lab.network.clog(owner, one));
+  return {
+    lab,
+    ...put(lab, one, 2),
+    release: (owner) => releases[owner]?.(),
+    awaited: () => ids.map((id) => lab.core(one).kernel.pendingRequest(id) !== undefined),
+  };
+}
+
+// The owners' turns end after 2,000, 3,200 and 5,000 ms.
+for (const { owner, heldMs, answeredMs, asked } of [
+  { owner: 0, heldMs: 2_500, answeredMs: 3_200, asked: 2 },
+  { owner: 1, heldMs: 4_500, answeredMs: 5_000, asked: 3 },
+  { owner: 2, heldMs: 4_500, answeredMs: 4_500, asked: 3 },
+])
+  test(`a forwarded write succeeds if owner ${owner + 1} replies after ${heldMs} ms`, () => {
+    const { lab, outcome, release, awaited } = putWithHeldReplies();
+    lab.run(heldMs);
+    release(owner);
+    lab.run(Math.max(0, answeredMs - heldMs - 100));
+    assert.equal(outcome(), undefined, 'another owner may still apply the write');
+    lab.run(200);
+    assert.equal(outcome()?.kind, 'written');
+    assert.deepEqual(awaited(), Array(asked).fill(false));
+  });
+
+test('a forwarded write without a reply fails at its timeout', () => {
+  const { lab, outcome, awaited } = putWithHeldReplies();
+  lab.run(4_900);
+  assert.equal(outcome(), undefined);
+  lab.run(200);
+  assert.equal(outcome()?.kind, 'unreachable');
+  assert.deepEqual(awaited(), [false, false, false]);
+});
