@@ -1,7 +1,7 @@
 /** Applies the rule about equal stocktakings to stored values. Spreadsheets often save a CSV file in a code page. */
 import type { ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
 import { isCsv } from '../../shared/csv/separator.ts';
-import { isStocktaking } from '../../shared/merge/stocktakings.ts';
+import { areRivalStocktakings, isStocktaking } from '../../shared/merge/stocktakings.ts';
 import type { Version } from '../../shared/merge/versions.ts';
 import { isJsonType } from '../../shared/type-essence.ts';
 import { readText } from './charset.ts';
@@ -18,8 +18,10 @@ export function isSiblingStocktaking(sibling: ReadSibling, { base, isBaseOld }: 
 }
 
 /** Whether several of these equal siblings are stocktakings. */
-export function areRivalSiblings(equal: readonly ReadSibling[], read: ReadOutcome): boolean {
-  return equal.length > 1 && equal.filter((one) => isSiblingStocktaking(one, read)).length > 1;
+export function areRivalSiblings(equal: readonly ReadSibling[], { base, isBaseOld }: ReadOutcome): boolean {
+  const countable = equal.filter(({ contentType }) => mayHoldCounts(contentType));
+  if (base === undefined || isBaseOld === true || countable.length < 2) return false;
+  return areRivalStocktakings(countable.map(withDecodedCsv), withDecodedCsv(base));
 }
 
 /** Like `mergeVersionOf`, but a CSV file is text in any encoding. */
