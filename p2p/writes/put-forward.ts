@@ -134,6 +134,7 @@ export class PutRouter {
     const { ref, value, contentType, w, sloppy, writeId, writtenBy } = request;
     const isLastResort = !isSloppy && others.length === 0 && !mayRetry(this.#kernel, this.#team, forwarding);
     const shareMs = isLastResort ? leftMs : Math.ceil(leftMs * SHARE_OF_TIME);
+    const endMs = this.#kernel.now.nowMs + shareMs;
     const alternatives = others.filter((member) => alive.includes(member));
     const ended = this.#choice.sent(next, request);
     const dequeued = addToBacklog(this.#team, request, next, transferBytes(request));
@@ -177,7 +178,9 @@ export class PutRouter {
       // One primary's refusal or full disk does not rule out the others. With `w=any`, this member is the last resort.
       const hasAlternative = others.length > 0 || w === 'any';
       const isFinal = answer !== undefined && !isRefusal(answer) && (answer.outcome !== 'read-only' || !hasAlternative);
-      if (!isFinal) return this.#forward(forwarding, others);
+      // A busy member may read the primary's timeout before its own timer runs.
+      const isTimeout = answer?.outcome === 'unreachable' && this.#kernel.now.nowMs >= endMs;
+      if (!isFinal || (isTimeout && others.length > 0)) return this.#forward(forwarding, others);
       const late = answer.outcome === 'written' ? undefined : forwarding.lateSuccess;
       this.#respond(forwarding, late ?? { from: next, reply: answer });
     });

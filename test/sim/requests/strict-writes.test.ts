@@ -5,6 +5,7 @@ import type { Outcome } from '../../../p2p/kernel/commands.ts';
 import { Placement } from '../../../p2p/ring/placement.ts';
 import { keyRef } from '../../../p2p/ring/position.ts';
 import type { Message, MessageOf } from '../../../p2p/wire/message.ts';
+import { replyOf } from '../../../p2p/writes/put-forward.ts';
 import { Lab, PARTITIONS } from '../world/lab.ts';
 
 const TEAM = ['ada', 'ben', 'cleo', 'dan', 'eve'];
@@ -224,4 +225,26 @@ test('a forwarded write without a reply fails at its timeout', () => {
   lab.run(200);
   assert.equal(outcome()?.kind, 'unreachable');
   assert.deepEqual(awaited(), [false, false, false]);
+});
+
+test("a busy member tries the next owner if it reads the first one's timeout before its own timer runs", () => {
+  const {
+    lab,
+    primaries: [first = '', ...rest],
+    others: [one],
+  } = team();
+  for (const owner of rest) lab.network.clog(owner, first);
+  const { outcome } = put(lab, one, 2);
+  const timeout = { kind: 'unreachable', needed: 2, acks: 1, durable: 1 } as const;
+  let id = 0;
+  lab.onMessage = (_from, _to, message) => {
+    if (message.kind === 'forward-put') id ||= message.id;
+  };
+  lab.run(1_900);
+  lab.member(one).freeze();
+  lab.member(one).feed({ kind: 'message', from: first, message: replyOf(id, timeout) });
+  lab.run(200);
+  lab.member(one).thaw(false);
+  lab.until('the request is answered', () => outcome() !== undefined);
+  assert.equal(outcome()?.kind, 'written');
 });
