@@ -21,8 +21,9 @@ import { cpuMicros } from './processes.ts';
 
 export interface Ringleaf extends Cluster {
   readonly members: readonly RunningMember[];
-  connectTyped(hasSearch: boolean): Promise<PeerClient>;
-  connectHttp(hasSearch: boolean): Promise<PeerClient>;
+  /** @param putTimeoutMs The timeout of a single `put`, instead of the default. */
+  connectTyped(hasSearch: boolean, putTimeoutMs?: number): Promise<PeerClient>;
+  connectHttp(hasSearch: boolean, putTimeoutMs?: number): Promise<PeerClient>;
   /** Searches once, so that the members keep their indexes at any size. */
   useIndexes(): Promise<void>;
 }
@@ -93,13 +94,14 @@ export async function startRingleaf(
       return members.flatMap(({ child }) => child.pid ?? []);
     },
     client: httpClient(endpoints, WITH_SEARCH, contentType),
-    connectHttp: async (hasSearch) => httpClient(endpoints, await bucketsOf(hasSearch), contentType),
-    async connectTyped(hasSearch) {
+    connectHttp: async (hasSearch, putTimeoutMs) =>
+      httpClient(endpoints, await bucketsOf(hasSearch), contentType, putTimeoutMs),
+    async connectTyped(hasSearch, putTimeoutMs) {
       const source = pathToFileURL(join(checkout, 'dist/client/index.js'));
       const library = (await import(source.href)) as { connect: typeof connect };
       const opened = await Promise.all(members.map(({ url, token }) => library.connect({ url, token })));
       clients.push(...opened);
-      return typedClient(opened, await bucketsOf(hasSearch), contentType);
+      return typedClient(opened, await bucketsOf(hasSearch), contentType, putTimeoutMs);
     },
     async useIndexes() {
       isSearched = true;
@@ -171,14 +173,15 @@ async function staysIdle(members: readonly RunningMember[]): Promise<boolean> {
   return cpuMicros(pids) - before < PAUSE.microsPerMember * pids.length;
 }
 
-function typedClient(clients: readonly Client[], names: Buckets, contentType: string): PeerClient {
+function typedClient(clients: readonly Client[], names: Buckets, contentType: string, timeoutMs?: number): PeerClient {
+  const putOptions = timeoutMs === undefined ? undefined : { timeoutMs };
   const open = (name: string, options: Pick<ReadOptions, 'base'> = {}): PeerClient => {
     const buckets = clients.map((client) =>
       client.bucket(name, { as: 'bytes', contentType, resolve: ([first]) => first, ...options }),
     );
     const at = (member: number) => buckets[member] ?? assert.fail('no such member');
     return {
-      put: async (member, key, value) => void (await at(member).put(key, value)),
+      put: async (member, key, value) => void (await at(member).put(key, value, putOptions)),
       async update(member, key, value) {
         const context = name === names.lww ? '' : (await at(member).read(key)).context;
         await at(member).put(key, value, { context });
@@ -193,7 +196,9 @@ function httpClient(
   endpoints: readonly { connections: KeptConnections; headers: string }[],
   names: Buckets,
   contentType: string,
+  timeoutMs?: number,
 ): PeerClient {
+  const putQuery = timeoutMs === undefined ? '' : `?timeoutMs=${timeoutMs}`;
   const call = async (member: number, method: string, path: string, body?: Buffer, extra = ''): Promise<HttpAnswer> => {
     const { connections, headers } = endpoints[member] ?? assert.fail('no such member');
     const type = method === 'POST' ? 'application/json' : contentType;
@@ -212,7 +217,7 @@ function httpClient(
   const open = (bucket: string, query = ''): PeerClient => {
     const read = (member: number, key: string) => call(member, 'GET', `${bucket}/keys/${key}${query}`);
     return {
-      put: async (member, key, value) => void (await call(member, 'PUT', `${bucket}/keys/${key}`, value)),
+      put: async (member, key, value) => void (await call(member, 'PUT', `${bucket}/keys/${key}${putQuery}`, value)),
       async update(member, key, value) {
         const { head } = await read(member, key);
         const context = /^x-causal-context:.*/im.exec(head)?.[0] ?? assert.fail('a read has no context');

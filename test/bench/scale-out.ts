@@ -29,7 +29,13 @@ const HEAD = [
   'busiest member (µs)',
   'calculated keys a second',
 ];
-const CLIENTS = RINGLEAF_CLIENTS.filter(({ hasSearch }) => !hasSearch).map((client) => ({ ...client, ...client.base }));
+/** Twelve cold members on two cores can take longer than the default for 768 puts. Retries would distort the costs. */
+const PUT_TIMEOUT_MS = 60_000;
+const CLIENTS = RINGLEAF_CLIENTS.filter(({ hasSearch }) => !hasSearch).map((client) => ({
+  ...client,
+  ...client.base,
+  open: (team: Ringleaf) => team[client.base.method](client.hasSearch, PUT_TIMEOUT_MS),
+}));
 const DEFAULT_LINES = 'put64,get64,putbatch250,getbatch250,putbatch1000,getbatch1000,putbatch250-off,getbatch250-off';
 
 /** One client of a team of one size. Entries with the same title differ only in their size. */
