@@ -6,8 +6,8 @@
  * so a file part also moves on to the next primary once other parts have overtaken it. A primary's time does not
  * end while the write is queued behind this member's batches (`queued-writes.ts`).
  *
- * In a busy team every primary is slow, so a late success counts. The client learns of it only when the current primary
- * has replied or its time is over, because that primary could otherwise apply the write after the client's next ones.
+ * A success that arrives after a primary's timeout still counts. The reply to the client waits for the current primary,
+ * which makes it less likely that this primary applies the write after the client's next writes.
  */
 import { PARTS_BUCKET } from '../buckets.ts';
 import { contextToken } from '../causality/context-token.ts';
@@ -29,7 +29,7 @@ import { isSmall, isStrict } from './put-request.ts';
 import { addToBacklog, backlogExtensionMs } from './queued-writes.ts';
 import { transferBytes } from './write-rate.ts';
 
-/** The fraction of the remaining time that a primary gets to reply, unless nothing can follow it. */
+/** A primary's fraction of the remaining time. The last one of a strict write gets all, unless a retry may follow. */
 const SHARE_OF_TIME = 0.4;
 /** A smaller value says nothing about the rate of a link. */
 const LARGE_PART_BYTES = 256 * 1024;
@@ -42,7 +42,9 @@ interface Forwarding extends Retryable {
   isRefused: boolean;
   /** The time that the write has waited for the backlog. The remaining primaries keep their share of the timeout. */
   extendedMs: number;
-  /** The ids of the requests whose time is over. */
+  /** The most copies that a failed coordinator has reported. */
+  acks: number;
+  /** The ids of timed-out requests, which stay pending for a late success. */
   readonly overdue: number[];
   lateSuccess: Answer | undefined;
 }
@@ -91,6 +93,7 @@ export class PutRouter {
         attempt,
         isRefused: false,
         extendedMs: 0,
+        acks: 0,
         overdue: [],
         lateSuccess: undefined,
       },
@@ -116,9 +119,9 @@ export class PutRouter {
   }
 
   #forward(forwarding: Forwarding, primaries: readonly MemberId[]): void {
-    const { request, context, startedMs, extendedMs, lateSuccess } = forwarding;
+    const { request, context, startedMs, lateSuccess } = forwarding;
     if (lateSuccess !== undefined) return this.#respond(forwarding, lateSuccess);
-    const leftMs = Math.max(0, Math.floor(startedMs + request.timeoutMs + extendedMs - this.#kernel.now.nowMs));
+    const leftMs = this.#leftMs(forwarding);
     const isSloppy = !isStrict(request);
     const alive = primaries.filter((member) => this.#team.liveness(member) === 'alive');
     // A strict write has no fallback, so suspected primaries are tried last.
@@ -134,12 +137,12 @@ export class PutRouter {
     const { ref, value, contentType, w, sloppy, writeId, writtenBy } = request;
     const isLastResort = !isSloppy && others.length === 0 && !mayRetry(this.#kernel, this.#team, forwarding);
     const shareMs = isLastResort ? leftMs : Math.ceil(leftMs * SHARE_OF_TIME);
-    const endMs = this.#kernel.now.nowMs + shareMs;
     const alternatives = others.filter((member) => alive.includes(member));
     const ended = this.#choice.sent(next, request);
     const dequeued = addToBacklog(this.#team, request, next, transferBytes(request));
     const stopWaiting = this.#awaitPrimary(forwarding, next, { shareMs, alternatives }, () => {
       forwarding.overdue.push(id);
+      this.#kernel.markOverdue(id);
       ended(false);
       dequeued?.(false);
       this.#team.prober.probe(next);
@@ -167,23 +170,29 @@ export class PutRouter {
     // A large value stays on the quorum lane, whose order reveals an outdated write (`FailureDetector.mayBeLate`).
     const id = this.#kernel.request(next, laneOfBucket(ref.bucket), message, (reply) => {
       const answer = reply?.kind === 'forward-put-reply' ? reply : undefined;
+      if (answer?.outcome === 'unreachable') forwarding.acks = Math.max(forwarding.acks, answer.acks);
       if (forwarding.overdue.includes(id)) {
         if (answer?.outcome === 'written') forwarding.lateSuccess = { from: next, reply: answer };
         return;
       }
-      stopWaiting();
+      const wasDue = stopWaiting();
       ended(answer?.outcome === 'written');
       dequeued?.(reply !== undefined);
       forwarding.isRefused ||= answer !== undefined && isRefusal(answer);
       // One primary's refusal or full disk does not rule out the others. With `w=any`, this member is the last resort.
       const hasAlternative = others.length > 0 || w === 'any';
       const isFinal = answer !== undefined && !isRefusal(answer) && (answer.outcome !== 'read-only' || !hasAlternative);
-      // A busy member may read the primary's timeout before its own timer runs.
-      const isTimeout = answer?.outcome === 'unreachable' && this.#kernel.now.nowMs >= endMs;
-      if (!isFinal || (isTimeout && others.length > 0)) return this.#forward(forwarding, others);
+      // A busy member may read the reply of a primary that has timed out before its own timer fires.
+      const isTimeout = wasDue && answer?.outcome === 'unreachable';
+      if (!isFinal || (isTimeout && others.length > 0 && this.#leftMs(forwarding) > 0))
+        return this.#forward(forwarding, others);
       const late = answer.outcome === 'written' ? undefined : forwarding.lateSuccess;
       this.#respond(forwarding, late ?? { from: next, reply: answer });
     });
+  }
+
+  #leftMs({ request, startedMs, extendedMs }: Forwarding): number {
+    return Math.max(0, Math.floor(startedMs + request.timeoutMs + extendedMs - this.#kernel.now.nowMs));
   }
 
   #respond(forwarding: Forwarding, { from, reply }: Answer): void {
@@ -198,16 +207,17 @@ export class PutRouter {
     for (const id of overdue) this.#kernel.forget(id);
   }
 
-  /** Calls `giveUp` when the primary's time is over. Returns a function that cancels the wait. */
+  /** Calls `giveUp` when the primary's time is over. Returns a function that cancels the wait, and says if it was due. */
   #awaitPrimary(
     forwarding: Forwarding,
     primary: MemberId,
     { shareMs, alternatives }: { readonly shareMs: number; readonly alternatives: readonly MemberId[] },
     giveUp: () => void,
-  ): () => void {
+  ): () => boolean {
     const kernel = this.#kernel;
     const { request, startedMs } = forwarding;
     const sentMs = kernel.now.nowMs;
+    let dueMs = sentMs + shareMs;
     const timedOut = (): void => {
       const isLarge = (request.value?.length ?? 0) >= LARGE_VALUE_BYTES;
       const prefersOther =
@@ -217,6 +227,7 @@ export class PutRouter {
       const spareMs = Math.max(0, kernel.config.requestTimeoutMaxMs - request.timeoutMs);
       forwarding.extendedMs = Math.min(spareMs, forwarding.extendedMs + queuedMs);
       const moreMs = transferMs + queuedMs;
+      dueMs = kernel.now.nowMs + moreMs;
       if (moreMs > 0) timer = kernel.after(moreMs, timedOut);
       else giveUp();
     };
@@ -229,16 +240,19 @@ export class PutRouter {
     };
     const mayHedge = alternatives.length > 0 && (isLargePart(request) || isSmall(request)) && hedgeAfterMs < shareMs;
     let timer = mayHedge ? kernel.after(hedgeAfterMs, hedge) : kernel.after(shareMs, timedOut);
-    return () => kernel.timers.cancel(timer);
+    return () => {
+      kernel.timers.cancel(timer);
+      return kernel.now.nowMs >= dueMs;
+    };
   }
 
   /** Handles a strict write that no primary accepted. Refusing members have gossiped their view, so retry once. */
   #retryOrRefuse(forwarding: Forwarding): void {
-    const { request, context } = forwarding;
+    const { request, context, acks } = forwarding;
     const retry = (timeoutMs: number): void => this.route(context, { ...request, timeoutMs }, 'retry');
     if (mayRetry(this.#kernel, this.#team, forwarding)) return scheduleRetry(this.#kernel, forwarding, retry);
     const needed = quorumSize(request.w, this.#primariesOf(request).length);
-    request.respond({ kind: 'unreachable', needed, acks: 0, durable: 0 });
+    request.respond({ kind: 'unreachable', needed, acks, durable: acks });
   }
 
   #primariesOf({ ref }: PutRequest): readonly MemberId[] {

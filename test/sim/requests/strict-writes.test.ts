@@ -11,6 +11,7 @@ import { Lab, PARTITIONS } from '../world/lab.ts';
 const TEAM = ['ada', 'ben', 'cleo', 'dan', 'eve'];
 const REF = keyRef('notes', 'k', PARTITIONS);
 const TEXT = new TextEncoder().encode('v');
+const ONE_COPY = { kind: 'unreachable', needed: 2, acks: 1, durable: 1 } as const;
 
 /** A team of five, of which two do not own the key. */
 function team(): {
@@ -178,6 +179,7 @@ test('QP-5 a former primary does not count itself', () => {
 /** Starts a put at a non-owner, and holds back everything that the owners send to that member. */
 function putWithHeldReplies(): {
   readonly lab: Lab;
+  readonly sender: string;
   readonly outcome: () => Outcome | undefined;
   readonly release: (owner: number) => void;
   /** For each owner that got the write, whether its reply is still awaited. */
@@ -195,6 +197,7 @@ function putWithHeldReplies(): {
   const releases = primaries.map((owner) => lab.network.clog(owner, one));
   return {
     lab,
+    sender: one,
     ...put(lab, one, 2),
     release: (owner) => releases[owner]?.(),
     awaited: () => ids.map((id) => lab.core(one).kernel.pendingRequest(id) !== undefined),
@@ -227,24 +230,47 @@ test('a forwarded write without a reply fails at its timeout', () => {
   assert.deepEqual(awaited(), [false, false, false]);
 });
 
-test("a busy member tries the next owner if it reads the first one's timeout before its own timer runs", () => {
+test('a forwarded write is not sent again to an owner that has timed out', () => {
+  const { lab, sender, awaited } = putWithHeldReplies();
+  lab.run(2_500);
+  lab.member(sender).feed({ kind: 'peer', event: { kind: 'moved', member: lab.primaries(REF)[0]!, address: 'x' } });
+  lab.run(100);
+  assert.equal(awaited().length, 2);
+});
+
+/** A non-owner stalls from 1,900 ms to `untilMs`, and then reads the first owner's timeout before its timers fire. */
+function putWithStall(untilMs: number, areOthersSilent: boolean): readonly [Outcome | undefined, asked: number] {
   const {
     lab,
     primaries: [first = '', ...rest],
     others: [one],
   } = team();
   for (const owner of rest) lab.network.clog(owner, first);
+  if (areOthersSilent) for (const owner of rest) lab.network.clog(owner, one);
   const { outcome } = put(lab, one, 2);
-  const timeout = { kind: 'unreachable', needed: 2, acks: 1, durable: 1 } as const;
-  let id = 0;
+  const ids: number[] = [];
   lab.onMessage = (_from, _to, message) => {
-    if (message.kind === 'forward-put') id ||= message.id;
+    if (message.kind === 'forward-put') ids.push(message.id);
   };
   lab.run(1_900);
   lab.member(one).freeze();
-  lab.member(one).feed({ kind: 'message', from: first, message: replyOf(id, timeout) });
-  lab.run(200);
+  lab.member(one).feed({ kind: 'message', from: first, message: replyOf(ids[0]!, ONE_COPY) });
+  lab.run(untilMs - 1_900);
   lab.member(one).thaw(false);
   lab.until('the request is answered', () => outcome() !== undefined);
-  assert.equal(outcome()?.kind, 'written');
+  lab.run(100);
+  return [outcome(), ids.length];
+}
+
+test("a busy member tries the next owner after the first one's timeout", () => {
+  const [outcome, asked] = putWithStall(2_100, false);
+  assert.deepEqual([outcome?.kind, asked], ['written', 2]);
+});
+
+test('a failed forwarded write reports the copy of an earlier owner', () => {
+  assert.deepEqual(putWithStall(2_100, true), [ONE_COPY, 3]);
+});
+
+test('a write is forwarded to no further owner after its timeout', () => {
+  assert.deepEqual(putWithStall(5_100, false), [ONE_COPY, 1]);
 });
