@@ -111,7 +111,7 @@ export const RING_MUTANTS: readonly RingMutant[] = [
   {
     name: 'a leaver vouches for a partition that it has not fetched',
     caughtBy: 'found',
-    at: '6 keys ab:La b bd:Lb be cd:Fc bd',
+    at: '6 keys ab:La b bd:Lb b cd:Fc bd',
     tamper: withFetcher((fetcher) => {
       fetcher.lacksLostWrites = () => false;
       // The confirmations would mask the defect.
