@@ -46,7 +46,7 @@ interface Forwarding extends Retryable {
   acks: number;
   /** The ids of timed-out requests, which stay pending for a late success. */
   readonly overdue: number[];
-  lateSuccess: Answer | undefined;
+  success: Answer | undefined;
 }
 
 interface Answer {
@@ -95,7 +95,7 @@ export class PutRouter {
         extendedMs: 0,
         acks: 0,
         overdue: [],
-        lateSuccess: undefined,
+        success: undefined,
       },
       this.#choice.order(request, primaries),
     );
@@ -119,8 +119,8 @@ export class PutRouter {
   }
 
   #forward(forwarding: Forwarding, primaries: readonly MemberId[]): void {
-    const { request, context, startedMs, lateSuccess } = forwarding;
-    if (lateSuccess !== undefined) return this.#respond(forwarding, lateSuccess);
+    const { request, context, startedMs, success } = forwarding;
+    if (success !== undefined) return this.#respond(forwarding, success);
     const leftMs = this.#leftMs(forwarding);
     const isSloppy = !isStrict(request);
     const alive = primaries.filter((member) => this.#team.liveness(member) === 'alive');
@@ -170,11 +170,8 @@ export class PutRouter {
     // A large value stays on the quorum lane, whose order reveals an outdated write (`FailureDetector.mayBeLate`).
     const id = this.#kernel.request(next, laneOfBucket(ref.bucket), message, (reply) => {
       const answer = reply?.kind === 'forward-put-reply' ? reply : undefined;
-      if (answer?.outcome === 'unreachable') forwarding.acks = Math.max(forwarding.acks, answer.acks);
-      if (forwarding.overdue.includes(id)) {
-        if (answer?.outcome === 'written') forwarding.lateSuccess = { from: next, reply: answer };
-        return;
-      }
+      recordReply(forwarding, next, answer);
+      if (forwarding.overdue.includes(id)) return;
       const wasDue = stopWaiting();
       ended(answer?.outcome === 'written');
       dequeued?.(reply !== undefined);
@@ -186,8 +183,7 @@ export class PutRouter {
       const isTimeout = wasDue && answer?.outcome === 'unreachable';
       if (!isFinal || (isTimeout && others.length > 0 && this.#leftMs(forwarding) > 0))
         return this.#forward(forwarding, others);
-      const late = answer.outcome === 'written' ? undefined : forwarding.lateSuccess;
-      this.#respond(forwarding, late ?? { from: next, reply: answer });
+      this.#respond(forwarding, forwarding.success ?? { from: next, reply: answer });
     });
   }
 
@@ -258,6 +254,11 @@ export class PutRouter {
   #primariesOf({ ref }: PutRequest): readonly MemberId[] {
     return this.#team.placement.preferenceList(ref.partition, this.#team.buckets.settings(ref.bucket).n).primaries;
   }
+}
+
+function recordReply(forwarding: Forwarding, from: MemberId, reply: Answer['reply'] | undefined): void {
+  if (reply?.outcome === 'written') forwarding.success = { from, reply };
+  if (reply?.outcome === 'unreachable') forwarding.acks = Math.max(forwarding.acks, reply.acks);
 }
 
 function isLargePart({ ref, value }: PutRequest): boolean {
