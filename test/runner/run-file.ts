@@ -70,7 +70,6 @@ interface Filter {
 const ENV = {
   // Read on import, because the Vite build that precedes the tests sets it in this process.
   NODE_ENV: process.env['NODE_ENV'],
-  NODE_TEST_CONTEXT: undefined,
   // The default folder of macOS is behind a link, and takes half of the 103 bytes that a socket's path may have.
   ...(process.platform === 'darwin' && { TMPDIR: '/private/tmp' }),
   // A member starts twice as fast from the bundle as from source, and faster still with Node's compile cache.
@@ -78,7 +77,6 @@ const ENV = {
   NODE_COMPILE_CACHE: join(CACHE, 'compiled'),
 };
 const SEED = new URL('../seed.ts', import.meta.url).href;
-const TEST_CONTEXT = new URL('test-context.ts', import.meta.url).href;
 const REPORTER = new URL('event-reporter.ts', import.meta.url).href;
 const IS_AMERICAN = new Intl.NumberFormat().resolvedOptions().locale === 'en-US';
 const DEFAULT_LOCALE = new URL('../default-locale.ts', import.meta.url).href;
@@ -150,7 +148,6 @@ async function run(
     process.execPath,
     `--test-reporter=${REPORTER}`,
     `--test-timeout=${testTimeoutMs(lowPriority)}`,
-    `--import=${TEST_CONTEXT}`,
     ...(lowPriority ? [LARGE_YOUNG_GENERATION] : []),
     ...(files.some((file) => readFileSync(file, 'utf8').includes('fast-check')) ? ['--import', SEED] : []),
     ...(IS_AMERICAN ? [] : ['--import', DEFAULT_LOCALE]),

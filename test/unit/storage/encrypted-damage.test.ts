@@ -5,7 +5,6 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
-const TEST_CONTEXT = new URL('../../runner/test-context.ts', import.meta.url).href;
 const SUBJECTS = [
   'absent-keys',
   'damaged-counts',
@@ -32,8 +31,7 @@ const SUBJECTS = [
 for (const subject of SUBJECTS)
   test(`ST-180 an encrypted store passes the tests of ${subject}`, () => {
     const file = join(import.meta.dirname, `${subject}.test.ts`);
-    const args = ['--test-reporter=tap', `--import=${TEST_CONTEXT}`, file];
-    const { status, stdout, stderr } = spawnSync(process.execPath, args, {
+    const { status, stdout, stderr } = spawnSync(process.execPath, ['--test-reporter=tap', file], {
       env: { ...process.env, TEST_ENCRYPTED: '1', NODE_TEST_CONTEXT: undefined },
       encoding: 'utf8',
       timeout: 300_000,
