@@ -20,20 +20,29 @@ export interface Survey {
   readonly recommended: readonly string[];
 }
 
-/** Installing Xvfb can reveal that Electron lacks a library. */
-const INSTALL_ROUNDS = 2;
-
 /** @param mayInstall Installs missing Debian packages. Otherwise the system is left unchanged. */
-export async function surveyNeeds(needs: Iterable<Need>, mayInstall: boolean): Promise<Survey> {
-  let survey = await checkNeeds(needs);
-  for (let round = 0; mayInstall && round < INSTALL_ROUNDS; round += 1) {
+export function surveyNeeds(needs: Iterable<Need>, mayInstall: boolean): Promise<Survey> {
+  const check = (): Promise<Survey> => checkNeeds(needs);
+  return mayInstall ? installMissing(check, installPackages) : check();
+}
+
+/**
+ * Installs until `check` names no further package. A check stops at the first thing that is missing, so each
+ * installation can reveal another. No package is installed twice, which bounds the loop.
+ */
+export async function installMissing(
+  check: () => Promise<Survey>,
+  install: (packages: readonly string[]) => void,
+): Promise<Survey> {
+  const installed: string[] = [];
+  for (;;) {
+    const survey = await check();
     const required = [...survey.unmet.values()].flatMap((unavailable) => unavailable.packages);
-    const packages = new Set([...required, ...survey.recommended]);
-    if (packages.size === 0) break;
-    installPackages([...packages]);
-    survey = await checkNeeds(needs);
+    const packages = [...new Set([...required, ...survey.recommended])].filter((name) => !installed.includes(name));
+    if (packages.length === 0) return survey;
+    install(packages);
+    installed.push(...packages);
   }
-  return survey;
 }
 
 async function checkNeeds(needs: Iterable<Need>): Promise<Survey> {
