@@ -1,6 +1,6 @@
 /** Parses documents in a worker thread with bounds on time and memory, so that no file can stall or crash the member. */
 import { type Bounds, openThread, type Thread, threadScript } from '../../base/runtime/thread.ts';
-import type { WorkbookComparison } from '../../contract/index.ts';
+import type { WorkbookComparison, WorkbookLimit } from '../../contract/index.ts';
 import type { DocumentBlocks } from './document-blocks.ts';
 import type { DocumentKind } from './kinds.ts';
 
@@ -12,7 +12,7 @@ export interface Job {
 export interface TextCalls {
   readonly extractText: (job: Job) => Promise<string>;
   readonly readBlocks: (bytes: Uint8Array) => Promise<DocumentBlocks>;
-  readonly isTooLarge: (workbook: Uint8Array) => Promise<boolean>;
+  readonly exceededLimit: (workbook: Uint8Array) => Promise<WorkbookLimit | undefined>;
   /** The first file is the original. */
   readonly compareFiles: (files: readonly Uint8Array[], into: number | undefined) => Promise<WorkbookComparison>;
 }

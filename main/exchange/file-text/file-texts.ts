@@ -13,7 +13,6 @@ import { Semaphore } from '../../data/files/semaphore.ts';
 import { readStoredText, storeText } from '../../data/files/stored-texts.ts';
 import { decodeManifest, fileFactsOf, type Manifest } from '../../base/formats/manifest.ts';
 import type { TextSource } from '../../data/search/text-queue.ts';
-import { COMPARISON_LIMIT } from '../sheets/comparison/size.ts';
 import { SheetPreviews } from '../sheets/preview/previews.ts';
 import type { DocumentBlocks } from './document-blocks.ts';
 import { type Job, openExtractor } from './extractor.ts';
@@ -148,9 +147,10 @@ export class FileTexts implements TextSource {
       for (const version of versions) files.push(await this.#bytesOf(version, 'workbook'));
       const options = { signal, transfer: files.map(({ buffer }) => buffer) };
       try {
-        for (const file of files)
-          if (await this.#measurer.call('isTooLarge', [file], { signal }))
-            return { comparison: null, exceeded: COMPARISON_LIMIT };
+        for (const file of files) {
+          const exceeded = await this.#measurer.call('exceededLimit', [file], { signal });
+          if (exceeded !== undefined) return { comparison: null, exceeded };
+        }
         return {
           comparison: await this.#parsing.take(() => this.#extractor.call('compareFiles', [files, into], options)),
         };

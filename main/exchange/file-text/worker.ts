@@ -6,7 +6,7 @@ import { serveThread } from '../../base/runtime/thread.ts';
 import type { WorkbookComparison } from '../../contract/index.ts';
 import { compareWorkbooks } from '../sheets/comparison/compare.ts';
 import { readCells } from '../sheets/comparison/read-cells.ts';
-import { isTooLarge } from '../sheets/comparison/size.ts';
+import { exceededLimit } from '../sheets/comparison/size.ts';
 import { readBlocks } from './document-blocks.ts';
 import type { Job, TextCalls } from './extractor.ts';
 import { TEXT_BYTES_MAX, type DocumentKind } from './kinds.ts';
@@ -42,4 +42,4 @@ async function compareFiles(files: readonly Uint8Array[], into: number | undefin
   return compareWorkbooks(original, versions, into);
 }
 
-serveThread<TextCalls>({ extractText, readBlocks, isTooLarge, compareFiles });
+serveThread<TextCalls>({ extractText, readBlocks, exceededLimit, compareFiles });

@@ -12,8 +12,11 @@ export const COMPARISON_LIMIT: WorkbookLimit = { rows: ROWS_MAX, cells: CELLS_MA
 const END_TAG = /<\/(?:\w+:)?(c|table-cell|row|table-row)>/g;
 const TAG_CHARS_MAX = 64;
 
-/** Counts the filled rows and cells of all sheets by their end tags. @throws ApiError `BAD_REQUEST`, `VALUE_TOO_LARGE`. */
-export async function isTooLarge(bytes: Uint8Array): Promise<boolean> {
+/**
+ * Counts the filled rows and cells of all sheets by their end tags.
+ * @returns the limit if the workbook exceeds it. @throws ApiError `BAD_REQUEST`, `VALUE_TOO_LARGE`.
+ */
+export async function exceededLimit(bytes: Uint8Array): Promise<WorkbookLimit | undefined> {
   const archive = await Package.open(bytes);
   let rows = 0;
   let cells = 0;
@@ -28,11 +31,11 @@ export async function isTooLarge(bytes: Uint8Array): Promise<boolean> {
           rows += 1;
           counted = cells;
         }
-      if (rows > ROWS_MAX || cells > CELLS_MAX) return true;
+      if (rows > ROWS_MAX || cells > CELLS_MAX) return COMPARISON_LIMIT;
       rest = text.slice(text.lastIndexOf('>') + 1).slice(-TAG_CHARS_MAX);
     }
   }
-  return false;
+  return undefined;
 }
 
 async function sheetParts(archive: Package): Promise<readonly string[]> {

@@ -7,6 +7,7 @@ import { join, resolve } from 'node:path';
 import { test } from 'node:test';
 
 const COMMAND_LINE = resolve(import.meta.dirname, '../../../../main/cli/index.ts');
+const MEMBER = resolve(import.meta.dirname, '../../../../main/server/member/start.ts');
 
 /** Writes each module that is loaded to descriptor 3, one a line. */
 const TELL_MODULES = `data:text/javascript,${encodeURIComponent(`
@@ -15,8 +16,8 @@ const TELL_MODULES = `data:text/javascript,${encodeURIComponent(`
   registerHooks({ load(url, context, next) { writeSync(3, url + '\\n'); return next(url, context); } });
 `)}`;
 
-function modulesOf(args: readonly string[]): readonly string[] {
-  const ended = spawnSync(process.execPath, ['--import', TELL_MODULES, COMMAND_LINE, ...args], {
+function modulesOf(script: string, args: readonly string[] = []): readonly string[] {
+  const ended = spawnSync(process.execPath, ['--import', TELL_MODULES, script, ...args], {
     encoding: 'utf8',
     stdio: ['ignore', 'ignore', 'pipe', 'pipe'],
   });
@@ -36,7 +37,7 @@ test('a command loads neither the member nor a package', () => {
       ['status', ...data],
       ['doctor', ...data],
     ]) {
-      const modules = modulesOf(args);
+      const modules = modulesOf(COMMAND_LINE, args);
       assert.ok(
         modules.some((url) => url.endsWith('/main/cli/index.ts')),
         'the hook must report loaded modules',
@@ -53,4 +54,13 @@ test('a command loads neither the member nor a package', () => {
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
+});
+
+test('a member leaves the libraries that parse documents to its threads', () => {
+  const packages = new Set(modulesOf(MEMBER).flatMap((url) => /.*\/node_modules\/([^/]+)/.exec(url)?.[1] ?? []));
+  assert.ok(packages.has('classic-level'), 'the hook must report loaded packages');
+  assert.deepEqual(
+    ['numfmt', 'htmlparser2'].filter((name) => packages.has(name)),
+    [],
+  );
 });

@@ -4,7 +4,7 @@ import type { WorkbookChange } from '../../../../../main/contract/index.ts';
 import { compareWorkbooks } from '../../../../../main/exchange/sheets/comparison/compare.ts';
 import { readCells } from '../../../../../main/exchange/sheets/comparison/read-cells.ts';
 import { moveReferences } from '../../../../../main/exchange/sheets/comparison/references.ts';
-import { COMPARISON_LIMIT, isTooLarge } from '../../../../../main/exchange/sheets/comparison/size.ts';
+import { COMPARISON_LIMIT, exceededLimit } from '../../../../../main/exchange/sheets/comparison/size.ts';
 import { zipWith } from '../file-text/documents.ts';
 import { workbookWith, type Sheets } from './formula-workbook.ts';
 
@@ -288,10 +288,10 @@ test('a long list is cut, and still counted', async () => {
 test('the filled rows and cells of all sheets count towards the limit', async () => {
   const { rows, cells } = COMPARISON_LIMIT;
   const column = Array.from({ length: rows / 2 }, (_, at) => String(at));
-  assert.equal(await isTooLarge(workbookWith({ A: column, B: [...column, ''] })), false);
-  assert.equal(await isTooLarge(workbookWith({ A: column, B: [...column, '1'] })), true);
+  assert.equal(await exceededLimit(workbookWith({ A: column, B: [...column, ''] })), undefined);
+  assert.equal(await exceededLimit(workbookWith({ A: column, B: [...column, '1'] })), COMPARISON_LIMIT);
   const wide = column.slice(0, cells / 1_000 + 1).map(() => column.slice(0, 1_000).join('|'));
-  assert.equal(await isTooLarge(workbookWith({ A: wide })), true);
+  assert.equal(await exceededLimit(workbookWith({ A: wide })), COMPARISON_LIMIT);
 });
 
 test('the results of an array formula are no edits', async () => {
