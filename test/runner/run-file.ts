@@ -70,6 +70,7 @@ interface Filter {
 const ENV = {
   // Read on import, because the Vite build that precedes the tests sets it in this process.
   NODE_ENV: process.env['NODE_ENV'],
+  NODE_TEST_CONTEXT: undefined,
   // The default folder of macOS is behind a link, and takes half of the 103 bytes that a socket's path may have.
   ...(process.platform === 'darwin' && { TMPDIR: '/private/tmp' }),
   // A member starts twice as fast from the bundle as from source, and faster still with Node's compile cache.
