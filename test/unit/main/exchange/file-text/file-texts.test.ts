@@ -1,4 +1,4 @@
-/** Search finds the words that a reader sees in a PDF. */
+/** Search finds the words that a reader sees in a PDF, and workbooks are compared within a limit. */
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
 import { encodeManifest, storedTypeOf } from '../../../../../main/base/formats/manifest.ts';
@@ -7,6 +7,7 @@ import { FileTexts, type FileTextsInit } from '../../../../../main/exchange/file
 import { splitQueryWords } from '../../../../../main/shared/search/words.ts';
 import { testScope } from '../../../../virtual-time.ts';
 import { manifestFor } from '../../data/files/manifests.ts';
+import { workbookWith } from '../sheets/formula-workbook.ts';
 import { pdfWith, zipWith } from './documents.ts';
 
 /** Returns a function from a query to its snippet. @param stored The text beside the parts of a large file. */
@@ -69,4 +70,16 @@ test('the stored text of a large PDF is searched likewise, but the rows of a spr
 test('the snippet of a joined paragraph without spaces shows the word', async (t) => {
   const snippetOf = await searchInStored(t, 'application/pdf', `${'检查电梯的钢丝绳\n'.repeat(40)}定期维\n修\n`);
   assert.match(snippetOf('维修') ?? '', /^….*定期维修$/);
+});
+
+// @tier ci
+test('a comparison names the limit that one of its workbooks exceeds', async (t) => {
+  const scope = testScope();
+  t.after(() => scope.stop());
+  const texts = new FileTexts(scope, {} as FileTextsInit);
+  const versionOf = (rows: number) => ({ value: workbookWith({ A: Array<string>(rows).fill('1') }), contentType: '' });
+  const compare = (rows: number) =>
+    texts.compare({ bucket: 'plans', key: 'a.xlsx' }, [versionOf(1), versionOf(rows)], undefined);
+  assert.notEqual((await compare(2)).comparison, null);
+  assert.deepEqual(await compare(50_001), { comparison: null, exceeded: { rows: 50_000, cells: 250_000 } });
 });
