@@ -36,6 +36,16 @@ const UNUSED_FEATURES = ['WebUIOmniboxPopup', 'WebUIOmniboxAimPopup', 'SpareRend
 
 export const DISABLED_FEATURES: readonly string[] = [...DISABLED_BY_PLAYWRIGHT, ...UNUSED_FEATURES];
 
+/** The same holds for `--enable-features`. */
+const ENABLED_BY_PLAYWRIGHT = ['CDPScreenshotNewSurface', 'SkipListAccountsWithoutGaiaCookies'];
+
+/**
+ * Stops Chromium from painting outside the viewport. It does that on a low-priority thread, and if a resize or a scroll
+ * reveals that area while the thread pool is full, the thread yields without waking the others. The page then gets no
+ * more animation frames, and every click waits for one. Benchmarks omit this flag, so that they paint as browsers do.
+ */
+export const NO_PREPAINT = `--enable-features=${ENABLED_BY_PLAYWRIGHT.join()},SmallerInterestArea:size_in_pixels/0`;
+
 const ARGS: readonly string[] = [
   '--disable-gpu',
   '--disable-quic',
@@ -72,8 +82,9 @@ export function provideChromium(): Promise<Chromium> {
  * Prefers Chromium's headless shell, which renders pages with the same engine but builds no browser window around them.
  * That saves about 2 s of CPU time for the first page and 0.7 s for each further one.
  */
-export function provideHeadlessChromium(): Promise<Chromium> {
-  return provide([HEADLESS_SHELL, ...BROWSERS]);
+export async function provideHeadlessChromium(): Promise<Chromium> {
+  const { executablePath, args } = await provide([HEADLESS_SHELL, ...BROWSERS]);
+  return { executablePath, args: [...args, NO_PREPAINT] };
 }
 
 /** The packages that would make the tests faster than with this browser, although they run without them. */

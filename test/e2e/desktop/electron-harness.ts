@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type * as Electron from 'electron';
 import { _electron, type ElectronApplication, errors, type Page } from 'playwright-core';
 import { DESKTOP_APP } from '../../../main/scripts/build.ts';
-import { provideElectron, provideXvfb } from '../../provide/index.ts';
+import { NO_PREPAINT, provideElectron, provideXvfb } from '../../provide/index.ts';
 import { PATIENCE_MS, STEP_MS } from '../../patience.ts';
 import { orphansAfter, type ProcessInfo, processesMarked } from './orphans.ts';
 import { captureFailure, watchContext } from '../harness/failures.ts';
@@ -67,7 +67,7 @@ export async function launchDesktop(options: DesktopOptions = {}): Promise<Deskt
   try {
     const app = await launched(mark, {
       executablePath: options.executablePath ?? electron?.executablePath ?? '',
-      args: [...switches(), ...appArgument(options), ...(options.args ?? [])],
+      args: [...switches(), NO_PREPAINT, ...appArgument(options), ...(options.args ?? [])],
       env: environment({ dataDir, display: xvfb.display, extra: options.env ?? {} }),
     });
     app.context().setDefaultTimeout(STEP_MS);

@@ -6,7 +6,7 @@ import { build } from '../../../main/scripts/build.ts';
 import { removeDir, startMemberIn, temporaryDir, type RunningMember } from '../../cluster/harness/member-harness.ts';
 import { NamespaceLab } from '../../cluster/harness/namespace-lab.ts';
 import { PATIENCE_MS } from '../../patience.ts';
-import { provideChromium, provideNamespaces } from '../../provide/index.ts';
+import { NO_PREPAINT, provideChromium, provideNamespaces } from '../../provide/index.ts';
 import { openWindow, type OpenWindow } from './browser.ts';
 
 const PORT = 4_800;
@@ -38,7 +38,11 @@ export class Computers {
     const { executablePath, args: flags } = await provideChromium();
     const launcher = `${dataDir}-browser`;
     await writeFile(launcher, `#!/bin/sh\nexec ${prefix.join(' ')} ${executablePath} "$@"\n`, { mode: 0o755 });
-    const browser = await chromium.launch({ executablePath: launcher, args: [...flags], timeout: PATIENCE_MS });
+    const browser = await chromium.launch({
+      executablePath: launcher,
+      args: [...flags, NO_PREPAINT],
+      timeout: PATIENCE_MS,
+    });
     this.#browsers.push(browser);
     return { ...(await openWindow(browser, member)), member };
   }

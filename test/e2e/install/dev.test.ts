@@ -13,7 +13,7 @@ import { type Browser, chromium, type Page } from 'playwright-core';
 import { PROJECT_ROOT } from '../../../main/scripts/build.ts';
 import { soon } from '../../cluster/harness/member-harness.ts';
 import { SLOW, TIMEOUT } from '../../patience.ts';
-import { provideChromium } from '../../provide/index.ts';
+import { NO_PREPAINT, provideChromium } from '../../provide/index.ts';
 import { newContext } from '../harness/browser.ts';
 import { captureFailedTests } from '../harness/failures.ts';
 
@@ -60,7 +60,7 @@ describe('npm run dev', TIMEOUT, () => {
     symlinkSync(join(PROJECT_ROOT, 'node_modules'), join(root, 'node_modules'));
     await start();
     const { executablePath, args } = await provideChromium();
-    browser = await chromium.launch({ executablePath, args: [...args] });
+    browser = await chromium.launch({ executablePath, args: [...args, NO_PREPAINT] });
     page = await (await newContext(browser)).newPage();
     await page.goto(url.href, SLOW);
     await page.getByTestId('sidebar').getByText('Suppliers').waitFor(SLOW);

@@ -1,6 +1,6 @@
 // @tier ci
 // @needs browser
-/** Tests the browser harness: its timeouts, its failure reports, the reuse of pages and the accessibility check. */
+/** Tests the browser harness: its timeouts, its failure reports, the reuse of pages, drawing and the accessibility check. */
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { readFile, rm } from 'node:fs/promises';
@@ -8,7 +8,7 @@ import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
 import { PATIENCE_MS, STEP_MS, TIMEOUT } from '../../patience.ts';
-import { assertAccessible, close, newContext } from '../harness/browser.ts';
+import { assertAccessible, close, newContext, settled } from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
 import { ReusablePage } from '../harness/reusable-page.ts';
 import { setStage } from '../harness/stage.ts';
@@ -128,4 +128,27 @@ test('a screen that has passed axe fails once a style lowers its contrast', TIME
   });
   await assert.rejects(assertAccessible(page, 'Home'), { message: /^Home, dark.*color-contrast/s });
   await close(opened);
+});
+
+test('a page keeps drawing when a resize reveals slow content while its threads are busy', TIMEOUT, async (t) => {
+  const context = await newContext(stage.browser, { viewport: { width: 600, height: 490 } });
+  t.after(() => context.close());
+  const page = await context.newPage();
+  const blurs = '<div style="position: absolute; inset: 20px; background: currentcolor; filter: blur(4px)"></div>';
+  await page.setContent(
+    `<body style="height: 3000px"><main style="position: absolute; top: 540px; padding: 75px"></main><button>Next</button>`,
+  );
+  const picture = await page.evaluateHandle(() => {
+    const canvas = new OffscreenCanvas(1000, 1000);
+    canvas.getContext('2d')?.fillRect(0, 0, 500, 500);
+    return canvas.convertToBlob();
+  });
+  await page.locator('main').evaluate((main, html) => void (main.innerHTML = html), blurs.repeat(800));
+  await settled(page);
+  await page.setViewportSize({ width: 600, height: 760 });
+  await picture.evaluate(async (blob) => {
+    await Promise.all(Array.from({ length: 150 }, async () => (await createImageBitmap(blob)).close()));
+  });
+  await page.getByRole('button').click();
+  assert.equal(await page.locator('button:focus').count(), 1);
 });

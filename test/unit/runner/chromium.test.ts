@@ -1,18 +1,35 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { DISABLED_FEATURES, fasterPackages, installLocations, missingBrowser } from '../../provide/chromium.ts';
+import {
+  DISABLED_FEATURES,
+  fasterPackages,
+  installLocations,
+  missingBrowser,
+  NO_PREPAINT,
+} from '../../provide/chromium.ts';
+
+const PLAYWRIGHT = readFileSync(
+  new URL('lib/coreBundle.js', import.meta.resolve('playwright-core/package.json')),
+  'utf8',
+);
 
 test('the tests disable every Chromium feature that Playwright disables', () => {
-  const bundle = readFileSync(
-    new URL('lib/coreBundle.js', import.meta.resolve('playwright-core/package.json')),
-    'utf8',
-  );
-  const list = /\bdisabledFeatures = \[([^\]]+)\]/.exec(bundle)?.[1] ?? '';
+  const list = /\bdisabledFeatures = \[([^\]]+)\]/.exec(PLAYWRIGHT)?.[1] ?? '';
   const features = [...list.matchAll(/^\s*"(\w+)"/gm)].map(([, name = '']) => name);
   assert.ok(features.length > 10);
   assert.deepEqual(
     features.filter((name) => !DISABLED_FEATURES.includes(name)),
+    [],
+  );
+});
+
+test('the tests enable every Chromium feature that Playwright enables', () => {
+  const list = /\benabledFeatures = \(\) => \[([^\]]+)\]/.exec(PLAYWRIGHT)?.[1] ?? '';
+  const features = [...list.matchAll(/"(\w+)"/g)].map(([, name = '']) => name);
+  assert.ok(features.length > 0);
+  assert.deepEqual(
+    features.filter((name) => !NO_PREPAINT.split(/[=,]/).includes(name)),
     [],
   );
 });
