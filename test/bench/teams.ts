@@ -80,6 +80,7 @@ async function ofMember(dataDir: string, teams: number): Promise<number> {
 }
 
 async function ofDesktop(dataDir: string, teams: number): Promise<number> {
-  const desktop = await launchDesktop({ dataDir, env: { RINGLEAF_MACHINE: 'bench', RINGLEAF_NO_DHT: '1' } });
+  const env = { RINGLEAF_MACHINE: 'bench', RINGLEAF_NO_DHT: '1' };
+  const desktop = await launchDesktop({ dataDir, env, prepaint: true });
   return idleMib(dataDir, teams, () => desktop.processes().map(({ pid }) => pid)).finally(() => desktop.stop());
 }

@@ -36,13 +36,13 @@ const UNUSED_FEATURES = ['WebUIOmniboxPopup', 'WebUIOmniboxAimPopup', 'SpareRend
 
 export const DISABLED_FEATURES: readonly string[] = [...DISABLED_BY_PLAYWRIGHT, ...UNUSED_FEATURES];
 
-/** The same holds for `--enable-features`. */
+/** Chromium also reads only the last `--enable-features`. A test compares this list with Playwright's. */
 const ENABLED_BY_PLAYWRIGHT = ['CDPScreenshotNewSurface', 'SkipListAccountsWithoutGaiaCookies'];
 
 /**
  * Stops Chromium from painting outside the viewport. It does that on a low-priority thread, and if a resize or a scroll
  * reveals that area while the thread pool is full, the thread yields without waking the others. The page then gets no
- * more animation frames, and every click waits for one. Benchmarks omit this flag, so that they paint as browsers do.
+ * more animation frames, and every click waits for one. Benchmarks of time or resident memory omit this flag.
  */
 export const NO_PREPAINT = `--enable-features=${ENABLED_BY_PLAYWRIGHT.join()},SmallerInterestArea:size_in_pixels/0`;
 
@@ -80,7 +80,7 @@ export function provideChromium(): Promise<Chromium> {
 
 /**
  * Prefers Chromium's headless shell, which renders pages with the same engine but builds no browser window around them.
- * That saves about 2 s of CPU time for the first page and 0.7 s for each further one.
+ * That saves about 2 s of CPU time for the first page and 0.7 s for each further one. The flags include `NO_PREPAINT`.
  */
 export async function provideHeadlessChromium(): Promise<Chromium> {
   const { executablePath, args } = await provide([HEADLESS_SHELL, ...BROWSERS]);

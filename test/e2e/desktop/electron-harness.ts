@@ -27,6 +27,8 @@ export interface DesktopOptions {
   readonly dataDir?: string;
   readonly args?: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
+  /** Lets Chromium paint outside the viewport, as it does for users. See `NO_PREPAINT`. */
+  readonly prepaint?: boolean;
   /** Runs before the harness waits for a window. After a start in the tray, it must open one. */
   readonly beforeWindow?: (app: ElectronApplication) => Promise<void>;
 }
@@ -67,7 +69,7 @@ export async function launchDesktop(options: DesktopOptions = {}): Promise<Deskt
   try {
     const app = await launched(mark, {
       executablePath: options.executablePath ?? electron?.executablePath ?? '',
-      args: [...switches(), NO_PREPAINT, ...appArgument(options), ...(options.args ?? [])],
+      args: [...switches(options), ...appArgument(options), ...(options.args ?? [])],
       env: environment({ dataDir, display: xvfb.display, extra: options.env ?? {} }),
     });
     app.context().setDefaultTimeout(STEP_MS);
@@ -191,8 +193,8 @@ async function launched(mark: string, options: LaunchOptions): Promise<ElectronA
 }
 
 /** Chromium's sandbox does not run as root. */
-function switches(): readonly string[] {
-  return process.getuid?.() === 0 ? ['--no-sandbox'] : [];
+function switches({ prepaint = false }: DesktopOptions): readonly string[] {
+  return [...(process.getuid?.() === 0 ? ['--no-sandbox'] : []), ...(prepaint ? [] : [NO_PREPAINT])];
 }
 
 function appArgument(options: DesktopOptions): readonly string[] {

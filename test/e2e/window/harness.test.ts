@@ -1,13 +1,13 @@
 // @tier ci
 // @needs browser
-/** Tests the browser harness: its timeouts, its failure reports, the reuse of pages, drawing and the accessibility check. */
+/** Tests the browser harness: timeouts, failure reports, the reuse of pages, drawing and the accessibility check. */
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { readFile, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
-import { PATIENCE_MS, STEP_MS, TIMEOUT } from '../../patience.ts';
+import { PATIENCE_MS, SLOW, STEP_MS, TIMEOUT } from '../../patience.ts';
 import { assertAccessible, close, newContext, settled } from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
 import { ReusablePage } from '../harness/reusable-page.ts';
@@ -149,6 +149,6 @@ test('a page keeps drawing when a resize reveals slow content while its threads 
   await picture.evaluate(async (blob) => {
     await Promise.all(Array.from({ length: 150 }, async () => (await createImageBitmap(blob)).close()));
   });
-  await page.getByRole('button').click();
+  await page.getByRole('button').click(SLOW);
   assert.equal(await page.locator('button:focus').count(), 1);
 });

@@ -25,6 +25,7 @@ const PAYLOAD_NONCE_BYTES = 16;
 /** 64 KiB and their tag. */
 const SEALED_CHUNK_BYTES = 64 * 1024 + 16;
 
+/** The library prefers post-quantum identities, but they would change the format of backups. */
 export const newAgeIdentity = generateX25519Identity;
 
 export async function ageCipher(identity: string): Promise<Cipher> {
