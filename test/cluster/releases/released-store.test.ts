@@ -29,7 +29,7 @@ const CORRECTIONS: Readonly<Record<string, Partial<Exchange>>> = {
 };
 
 /** The folders whose archive has a mirror. */
-const MIRRORED: readonly string[] = ['ef85be6e', 'e0e8b487'];
+const MIRRORED: readonly string[] = ['ef85be6e', 'e0e8b487', '078ea04b'];
 
 const sha256 = (bytes: Uint8Array): string => createHash('sha256').update(bytes).digest('hex');
 
@@ -44,6 +44,7 @@ for (const release of [
   '3da84f3d',
   'ef85be6e',
   'e0e8b487',
+  '078ea04b',
 ]) {
   test(`ST-129 a data folder from release ${release} opens without loss`, (t) => opensWithoutLoss(t, release));
 
@@ -58,7 +59,16 @@ test('the contexts, write ids and undo of 0.4 work in an encrypted folder', (t) 
 test('an encrypted folder of 0.5 opens without loss by its passphrase, and by its unlock words', (t) =>
   opensWithoutLoss(t, 'b5f3b76e-encrypted', ['open', 'recover']));
 
-for (const name of ['b5f3b76e', 'b5f3b76e-encrypted', 'fcc70895', 'b900e349', '3da84f3d', 'ef85be6e', 'e0e8b487'])
+for (const name of [
+  'b5f3b76e',
+  'b5f3b76e-encrypted',
+  'fcc70895',
+  'b900e349',
+  '3da84f3d',
+  'ef85be6e',
+  'e0e8b487',
+  '078ea04b',
+])
   test(`a cursor of the change feed stays valid when the folder ${name} is upgraded in place`, async (t) => {
     const folder = await ReleasedFolder.unpack(t, name);
     const { bucket, cursor, changes } = folder.expected.feed ?? assert.fail('the fixture has no cursor');
@@ -135,20 +145,18 @@ function restoresBackup(folder: ReleasedFolder, { file, asks }: NonNullable<Expe
 }
 
 async function assertRecords(member: RunningMember, { expected, machine }: ReleasedFolder): Promise<void> {
-  // Releases before 0.4.0 did not export origins.
-  const hasOrigins = JSON.stringify(expected.export).includes('"record":');
-  const revive = (name: string, value: unknown): unknown => (name === 'record' && !hasOrigins ? undefined : value);
+  const recorded = JSON.stringify(expected.export);
+  // Exports have origins since 0.4, and the names of authors since 0.11.
+  const laterFields = ['record', 'authors'].filter((name) => !recorded.includes(`"${name}":`));
+  const revive = (name: string, value: unknown): unknown => (laterFields.includes(name) ? undefined : value);
   // A fixture sorts its buckets by name, but an export lists the buckets without keys last.
   const isEmpty = (name: string): boolean => !expected.export.some((line) => line.bucket === name && 'key' in line);
-  const lines = (await member.ask('GET', '/v1/export')).text
-    .trimEnd()
-    .split('\n')
-    .map((line) => JSON.parse(line, revive) as { bucket: string; authors?: { memberId: string }[] });
-  // No release up to 0.10 exported the names of authors.
-  assert.ok(lines.some(({ authors }) => authors?.some(({ memberId }) => memberId === member.memberId)));
+  const lines = (await member.ask('GET', '/v1/export')).text.trimEnd().split('\n');
+  const authors = lines.flatMap((line) => (JSON.parse(line) as { authors?: { memberId: string }[] }).authors ?? []);
+  assert.ok(authors.some(({ memberId }) => memberId === member.memberId));
   assert.deepEqual(
     lines
-      .map(({ authors: _, ...line }) => line)
+      .map((line) => JSON.parse(line, revive) as { bucket: string })
       .filter(({ bucket }) => !bucket.startsWith('.ringleaf-') && !FILE_BUCKETS.has(bucket)),
     expected.export.toSorted((a, b) => Number(isEmpty(a.bucket)) - Number(isEmpty(b.bucket))),
   );
