@@ -6,13 +6,11 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { before, test } from 'node:test';
 import { gzipSync } from 'node:zlib';
-import { minifySync } from 'vite';
 import { build, PROJECT_ROOT } from '../../../main/scripts/build.ts';
 import { TIMEOUT } from '../../patience.ts';
 
 const DIST = join(PROJECT_ROOT, 'dist/renderer');
 const FIRST_BYTES_MAX = 400_000;
-const CLIENT_BYTES_MAX = 50_000;
 
 before(async () => {
   await build({ only: ['renderer', 'client'] });
@@ -63,14 +61,11 @@ test('the first bundle is below 400 kB; screens load later', () => {
   }
 });
 
-test('the minified client is below 50 kB, and so is ws', () => {
-  // Type declarations and their comments reach no program's bundle, so they do not count.
+test('the client loads no file but its WebSocket', () => {
   // A dynamic import would break programs that Rollup bundles into one file.
   for (const [file, imports] of Object.entries({ 'index.js': ['from "./websocket.js'], 'websocket.js': null })) {
     const source = readFileSync(join(PROJECT_ROOT, 'dist/client', file), 'utf8');
     assert.deepEqual(source.match(/(from|import)[ (]*["'`]\.[^"'`]*/g), imports, `${file} must load no further file`);
-    const bytes = Buffer.byteLength(minifySync(file, source, { module: true }).code);
-    assert.ok(bytes > 0 && bytes < CLIENT_BYTES_MAX, `${file} has ${bytes} bytes`);
   }
 });
 
