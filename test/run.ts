@@ -1,6 +1,6 @@
 /** The test runner. */
 import { parseArgs } from 'node:util';
-import { ALLOW_SUBSTITUTE } from './provide/electron.ts';
+import { ALLOW_SUBSTITUTE } from './provide/substitute/download.ts';
 import { surveyNeeds } from './provide/survey.ts';
 import { measureCoverage } from './runner/coverage.ts';
 import { leaveOutUnmet, needsOf } from './runner/needs.ts';

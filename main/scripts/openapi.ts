@@ -49,7 +49,7 @@ function contractSchemas(): ContractSchemas {
   const program = ts.createProgram([CONTRACT_INDEX], {
     strict: true,
     module: ts.ModuleKind.NodeNext,
-    lib: ['lib.es2023.d.ts'],
+    lib: ['lib.esnext.d.ts'],
     types: [],
   });
   const checker = program.getTypeChecker();

@@ -5,10 +5,9 @@
  *     npm run dist              the folder and a Debian package (`--deb`)
  *     npm run dist:installers   .deb and AppImage, NSIS .exe, or .dmg (`--installers`); downloads packaging tools
  *
- * Further options: `--electron-dist DIR`, `--electron-version V`, `--out DIR`, `--for-test`.
+ * Further options: `--electron-dist DIR`, `--electron-version V`, `--out DIR`.
  */
 import { existsSync, readFileSync } from 'node:fs';
-import { rm } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { build as runBuilder, DIR_TARGET, Platform } from 'electron-builder';
@@ -25,8 +24,6 @@ export interface PackOptions {
   readonly electronVersion?: string | undefined;
   /** The output folder. Defaults to `release`. */
   readonly outDir?: string | undefined;
-  /** Enables `--inspect` for Playwright and removes the test Electron's loader. Never ship such a build. */
-  readonly forTest?: boolean;
   /** Also builds the targets in electron-builder.yml. */
   readonly installers?: boolean;
 }
@@ -35,7 +32,6 @@ export interface PackOptions {
 export async function packApp(options: PackOptions = {}): Promise<string> {
   const electron = await resolveElectronFolder(options);
   await build();
-  const forTest = options.forTest ?? false;
   let packed = '';
   await runBuilder({
     projectDir: PROJECT_ROOT,
@@ -46,13 +42,11 @@ export async function packApp(options: PackOptions = {}): Promise<string> {
       electronDist: electron.dist,
       electronVersion: electron.version,
       ...(options.outDir === undefined ? {} : { directories: { output: resolve(options.outDir) } }),
-      ...(forTest ? { electronFuses: { enableNodeCliInspectArguments: true } } : {}),
-      afterPack: async ({ appOutDir, packager }) => {
+      afterPack: ({ appOutDir, packager }) => {
         packed = appOutDir;
         if (process.platform === 'win32') completeWindowsApp(appOutDir);
         if (process.platform === 'darwin')
           completeMacApp(join(appOutDir, 'Ringleaf.app'), electron.dist, packager.appInfo.id);
-        if (forTest) await rm(join(appOutDir, 'resources/app'), { recursive: true, force: true });
       },
     },
   });
@@ -87,7 +81,6 @@ async function main(): Promise<void> {
       out: { type: 'string' },
       deb: { type: 'boolean', default: false },
       installers: { type: 'boolean', default: false },
-      'for-test': { type: 'boolean', default: false },
     },
   });
   // CI passes a missing secret as an empty string, which electron-builder would treat as the path of a certificate.
@@ -96,12 +89,11 @@ async function main(): Promise<void> {
     electronDist: values['electron-dist'],
     electronVersion: values['electron-version'],
     outDir: values.out,
-    forTest: values['for-test'],
     installers: values.installers,
   });
   console.log(packed);
   if (values.deb || (values.installers && process.platform === 'linux'))
-    console.log(await makeDeb({ appDir: packed, outDir: dirname(packed), compressed: !values['for-test'] }));
+    console.log(await makeDeb({ appDir: packed, outDir: dirname(packed), compressed: true }));
 }
 
 if (import.meta.main) {

@@ -5,7 +5,7 @@
  * value without an error. The checksum also covers the database key, which detects a damaged key or a value stored
  * under the wrong key.
  */
-import { crc32 } from './crc32.ts';
+import { crc32 } from 'node:zlib';
 
 export const CRC_BYTES = 4;
 

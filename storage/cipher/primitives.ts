@@ -2,7 +2,7 @@
  * XChaCha20, its AEAD and keyed BLAKE2b, from libsodium. Where its binary does not load, the noble libraries give the
  * same bytes more slowly.
  *
- * The binary is loaded directly, because the desktop app ships none of the package's loaders. Pinned: sodium-native 5.2.
+ * The binary is loaded directly, because the desktop app ships none of the package's loaders. Pinned: sodium-native 5.3.
  */
 import { createRequire } from 'node:module';
 

@@ -13,7 +13,7 @@ import { randomBytes, randomInt } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { mkdir, readdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { crc32 } from '../base/crc32.ts';
+import { crc32 } from 'node:zlib';
 import { describeError } from '../base/errors.ts';
 import { type Cipher, type DataKey, OVERHEAD_BYTES } from '../cipher/data-key.ts';
 import { NAME_BYTES, type Pointer } from '../rows/pointer.ts';

@@ -9,11 +9,11 @@
  * The checksum of the whole object detects chunks from different writes. An object that is not chunked is stored in its
  * main row.
  */
+import { crc32 } from 'node:zlib';
 import { ByteReader, MalformedError } from '../../p2p/bytes/byte-reader.ts';
 import { ByteWriter } from '../../p2p/bytes/byte-writer.ts';
 import { cutObject, joinObject } from '../../p2p/causality/object-pieces.ts';
 import { type Database, type FindRow, type Operation, deleteOperation, putOperation } from '../level/database.ts';
-import { crc32 } from '../base/crc32.ts';
 import { chunkKey } from '../base/keyspace.ts';
 import { applyChange, type ChangedTo, nextChange } from './sibling-changes.ts';
 

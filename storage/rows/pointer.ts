@@ -3,7 +3,7 @@
  *
  *     name of the part file:12 · length of the object:4 · crc32 of the object:4
  */
-import { crc32 } from '../base/crc32.ts';
+import { crc32 } from 'node:zlib';
 import type { KeyRef } from '../../p2p/types.ts';
 import { PARTS_BUCKET } from '../../p2p/buckets.ts';
 

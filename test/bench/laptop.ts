@@ -4,7 +4,8 @@
  *
  *     --sizes office,tenth
  *     --states launch,login,cursor,visits,hidden,tray
- *     --beside DIR    also measures another built checkout, and compares the two
+ *     --beside DIR    also measures another built checkout, and compares the two. With the substitute for Electron,
+ *                     name its `.cache/substitute-app`, if it has one
  *     --launches 5    the timed launches of each app
  *     --seconds 30    the measured time in each state
  *     --settle 40     the seconds before measuring `login` and `tray`; `cursor` and `hidden` wait half as long
@@ -14,9 +15,8 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { HIDDEN_SWITCH } from '../../main/desktop/autostart.ts';
-import { build, PROJECT_ROOT } from '../../main/scripts/build.ts';
 import { removeDir, temporaryDir } from '../cluster/harness/member-harness.ts';
-import { provideElectron } from '../provide/index.ts';
+import { provideDesktopBuild, provideElectron } from '../provide/index.ts';
 import { requireProgram } from '../provide/programs.ts';
 import type { App, Site } from './laptop/app.ts';
 import { createEmptyWindow, startSyncthing } from './laptop/baselines.ts';
@@ -56,7 +56,7 @@ if (beside !== undefined && !existsSync(join(beside, 'dist/main/index.js')))
   throw new Error(`Run "npm run build" in ${beside} first.`);
 const syncthingProgram = requireProgram('syncthing', ['syncthing']);
 const electron = await provideElectron();
-if (process.env['TEST_LAUNCHER'] === undefined) await build();
+const built = await provideDesktopBuild();
 
 const cleanups: (() => Promise<void>)[] = [];
 for (const office of offices)
@@ -86,7 +86,7 @@ async function startAll(office: Office) {
     return { ...team, title, launches: [] };
   };
   const starts = [
-    startCheckout('here', PROJECT_ROOT, 'Ringleaf'),
+    startCheckout('here', built, 'Ringleaf'),
     beside === undefined ? Promise.resolve(undefined) : startCheckout('other', beside, beside),
     createEmptyWindow(site('empty')),
     startSyncthing(site('syncthing'), syncthingProgram, office),

@@ -3,7 +3,6 @@
  * test/bench/README.md has the method and the options.
  */
 import { parseArgs } from 'node:util';
-import { groupBy } from '../../main/shared/group-by.ts';
 import { rateOf } from './columns.ts';
 import { COUCHDB, type ContenderSpec, inCheckouts, installed, withContenders } from './contenders.ts';
 import { startCouchdb } from './couchdb.ts';
@@ -113,7 +112,7 @@ async function killLast(team: Ringleaf): Promise<void> {
 function runRounds(contenders: readonly Contender[], line: Line): Promise<Round[]> {
   let run = (): Promise<Round[]> => runLine(contenders, line, 0, { roundsMin, warmsEachTurn: true });
   if (profile !== undefined)
-    for (const [system, [first]] of groupBy(contenders, (contender) => contender.system)) {
+    for (const [system, [first]] of Map.groupBy(contenders, (contender) => contender.system)) {
       const inner = run;
       const team = first?.name.replace(/^[a-z]+-/, '');
       if (system.counts !== undefined) run = () => profiled(profile, `${line.name}-${team}`, system, inner);

@@ -9,7 +9,6 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { SearchPage } from '../../main/contract/index.ts';
 import { build, PROJECT_ROOT } from '../../main/scripts/build.ts';
-import { groupBy } from '../../main/shared/group-by.ts';
 import { removeDir, type RunningMember, startTeam, temporaryDir } from '../cluster/harness/member-harness.ts';
 import { positive } from './peer-cli.ts';
 import { figure, printTable } from './results.ts';
@@ -101,7 +100,7 @@ function summarize(name: string, samples: readonly Sample[]) {
 
 function report(samples: readonly Sample[]): void {
   const all = summarize('all queries', samples);
-  const kinds = [...groupBy(samples, ({ kind }) => kind)].map(([kind, some]) => summarize(kind, some));
+  const kinds = [...Map.groupBy(samples, ({ kind }) => kind)].map(([kind, some]) => summarize(kind, some));
   for (const { cells } of kinds) console.log(`  ${cells.join(' | ')}`);
   const byRatio = kinds.toSorted((a, b) => a.ratio - b.ratio);
   printTable('search-ring', [

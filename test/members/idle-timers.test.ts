@@ -3,7 +3,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Clock } from '../../main/base/runtime/clock.ts';
-import { groupBy } from '../../main/shared/group-by.ts';
 import { TIMEOUT } from '../patience.ts';
 import { storeLargeFile } from './large-files.ts';
 import { formTeam } from './virtual-team.ts';
@@ -42,6 +41,6 @@ test('the services of an idle member fire few timers in an hour', TIMEOUT, async
 
   delays.length = 0;
   await team.pass(60 * MINUTE_MS);
-  const counts = [...groupBy(delays, Math.round)].map(([ms, { length }]) => `${length} after ${ms} ms`);
+  const counts = [...Map.groupBy(delays, Math.round)].map(([ms, { length }]) => `${length} after ${ms} ms`);
   assert.ok(delays.length > 0 && delays.length <= TIMERS_AN_HOUR_MAX, `${delays.length} timers: ${counts.join(', ')}`);
 });

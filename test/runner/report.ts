@@ -1,5 +1,4 @@
 /** Prints the progress of a run, and its summary. */
-import { groupBy } from '../../main/shared/group-by.ts';
 import { updateCache } from './project.ts';
 import type { FileResult, Timing } from './run-file.ts';
 import type { Omission } from './selection.ts';
@@ -62,7 +61,7 @@ export class Report {
     const results = [...this.#results.values()];
     this.#printTimes();
     const skips = results.flatMap((result) => result.skips);
-    const skipped = [...groupBy(skips, ({ reason }) => reason)].map(([reason, tests]) => ({
+    const skipped = [...Map.groupBy(skips, ({ reason }) => reason)].map(([reason, tests]) => ({
       summary: `Skipped: ${reason}.`,
       names: tests.map(({ title }) => title),
     }));

@@ -1,7 +1,7 @@
 /** Reads zip archives, including zip64. Every entry is checked against its declared size and checksum. */
 import { isUtf8 } from 'node:buffer';
 import { pipeline, Readable } from 'node:stream';
-import zlib from 'node:zlib';
+import { crc32, createInflateRaw, inflateRawSync } from 'node:zlib';
 import { fromRandomAccessReaderPromise, getFileNameLowLevel, RandomAccessReader, type Entry } from 'yauzl';
 import { messageOf } from '../../shared/message-of.ts';
 
@@ -113,9 +113,9 @@ function decompressed(source: ByteSource, entry: ZipEntry): Iterable<Buffer> | A
   if (compressionMethod === METHOD.stored || compressedSize === 0) return packed;
   // A stream costs several times as much as inflating a small entry.
   if (Math.max(compressedSize, uncompressedSize) <= CHUNK_BYTES)
-    return [zlib.inflateRawSync(source.read(start, compressedSize), { maxOutputLength: uncompressedSize + 1 })];
+    return [inflateRawSync(source.read(start, compressedSize), { maxOutputLength: uncompressedSize + 1 })];
   const input = Readable.from(packed, { objectMode: false });
-  return pipeline(input, zlib.createInflateRaw({ chunkSize: CHUNK_BYTES }), () => undefined);
+  return pipeline(input, createInflateRaw({ chunkSize: CHUNK_BYTES }), () => undefined);
 }
 
 /** Web applications often append a line break or a page to a download. */
@@ -151,15 +151,3 @@ class DirectoryReader extends RandomAccessReader {
     });
   }
 }
-
-const CRC_TABLE = Int32Array.from({ length: 256 }, (_, byte) => {
-  let crc = byte;
-  for (let bit = 0; bit < 8; bit += 1) crc = (crc >>> 1) ^ (crc & 1 ? 0xedb88320 : 0);
-  return crc;
-});
-
-/** Node has `zlib.crc32` since 20.15. */
-const crc32 =
-  (zlib as Partial<typeof zlib>).crc32 ??
-  ((bytes: Buffer, start: number): number =>
-    ~bytes.reduce((crc, byte) => (CRC_TABLE[(crc ^ byte) & 0xff] ?? 0) ^ (crc >>> 8), ~start) >>> 0);

@@ -2,7 +2,6 @@
  * The lifetime of a group of features. A feature receives a scope when it starts, registers its timers and
  * subscriptions there, and needs no `stop` method of its own.
  */
-import { setMaxListeners } from 'node:events';
 import type { ApiEvent } from '../../contract/index.ts';
 import { type Cancel, type Clock, every } from './clock.ts';
 import type { DataFiles } from './data-files.ts';
@@ -33,8 +32,6 @@ export class Scope implements ScopePorts {
     this.log = log;
     this.emit = emit;
     this.files = files;
-    // Each kind of job and each pending sleep has a listener. Electron 33 reports more than ten as a leak.
-    setMaxListeners(0, this.signal);
   }
 
   /** Aborts when `stop` is called, before any registered function runs. */

@@ -2,7 +2,6 @@
 import type { Log } from '../../base/runtime/scope.ts';
 import type { ColumnSpec, KeyName, MoveItem, SchemaChange, TableSchema } from '../../contract/index.ts';
 import { withTables } from '../../shared/formula/table-names.ts';
-import { groupBy } from '../../shared/group-by.ts';
 import { unitedChoices, withLateNames } from './choice-registers.ts';
 import { applyChanges, EMPTY_SCHEMA } from '../../shared/columns/changes.ts';
 import { hasCode } from '../../shared/reads.ts';
@@ -182,8 +181,8 @@ function without(changes: readonly SchemaChange[], fields: ReadonlySet<string>):
 
 async function carriedByRows(engine: KeyEngine, rows: Moved['keys']): Promise<readonly Carried[]> {
   const carried: Carried[] = [];
-  for (const [from, leaving] of groupBy(rows, (row) => row.from.bucket))
-    for (const [to, arrived] of groupBy(leaving, (row) => row.to.bucket)) {
+  for (const [from, leaving] of Map.groupBy(rows, (row) => row.from.bucket))
+    for (const [to, arrived] of Map.groupBy(leaving, (row) => row.to.bucket)) {
       const keys = arrived.map((row) => row.to.key);
       const columns = await usedColumns(engine, await readSchema(engine, from), to, keys);
       carried.push({ from, to, isEmptied: false, schema: { columns, views: [] } });

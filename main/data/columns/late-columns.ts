@@ -3,7 +3,6 @@
  * clears the registers that it has carried, so every register that has a value afterwards is such a change.
  */
 import type { ColumnSpec, KeyName } from '../../contract/index.ts';
-import { groupBy } from '../../shared/group-by.ts';
 import { type BucketChanges, coveringFields, followingMoves, removedBy } from './carry.ts';
 import { fieldsAt, storedFields } from './contents.ts';
 import { parseRegisters, pathKey, type Register, type Registers } from '../../base/formats/registers.ts';
@@ -66,7 +65,7 @@ function withRemoval(register: Register): Register[] {
  */
 export async function reclaimColumns(engine: KeyEngine, from: string, records: readonly KeyName[]): Promise<void> {
   const taken = await readTakenColumns(engine, from);
-  for (const [bucket, names] of groupBy(taken.length === 0 ? [] : records, (name) => name.bucket)) {
+  for (const [bucket, names] of Map.groupBy(taken.length === 0 ? [] : records, (name) => name.bucket)) {
     const keys = names.map(({ key }) => key);
     const used = await fieldsAt(engine, bucket, keys);
     await updateSchema(engine, bucket, (draft) => {

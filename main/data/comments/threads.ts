@@ -13,7 +13,6 @@ import { listPages, readKeysInGroups } from '../../base/engine/every-key.ts';
 import { type LocalPolicyName, readLocal } from '../../base/engine/keys.ts';
 import type { KeyEngine } from '../../base/engine/steps.ts';
 import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
-import { groupBy } from '../../shared/group-by.ts';
 import { Ids } from '../ids/ids.ts';
 import type { ListRead } from '../ids/registry.ts';
 import { commentKey, decodeComment, hasComments } from './format.ts';
@@ -66,7 +65,7 @@ export class Threads {
     const comments = [...byId.values()]
       .flatMap((copies) => commentOf(copies) ?? [])
       .sort((a, b) => (a.at + a.id < b.at + b.id ? -1 : 1));
-    const threads = groupBy(comments, ({ id }) => this.firstOf(id));
+    const threads = Map.groupBy(comments, ({ id }) => this.firstOf(id));
     const resolvers = new Map([...threads].map(([first, thread]) => [first, this.#resolverOf(first, thread)]));
     this.comments = comments.map((comment) => {
       const first = this.firstOf(comment.id);

@@ -13,7 +13,6 @@ import { utf8TextOf } from '../../base/formats/values.ts';
 import { covering, dotOf, lastChangeOf } from '../../base/formats/versions.ts';
 import { withField } from '../../shared/fields/record.ts';
 import { fieldsOfText } from '../../shared/fields/resolved-record.ts';
-import { groupBy } from '../../shared/group-by.ts';
 import { isSameJson } from '../../shared/merge/disputed-fields.ts';
 import { fieldIdOf, includes, isReleased, lastAmendmentOf } from '../../base/formats/amendments.ts';
 import { markedFieldsIn, releaseMark, rivalMark, rivalMarksIn, vectorOf } from '../../base/formats/amendments.ts';
@@ -115,7 +114,7 @@ export function sidesOf(versions: Versions): Sides | undefined {
 
 /** Whether siblings of different changes have a later common ancestor than the base. */
 export function sharesMoreThanBase(siblings: readonly ReadSibling[], base: ReadSibling): boolean {
-  return shareMore([...groupBy(siblings, lastChangeOf).values()].map(covering), base);
+  return shareMore([...Map.groupBy(siblings, lastChangeOf).values()].map(covering), base);
 }
 
 /** The part of a context that the base does not have. */
@@ -140,7 +139,7 @@ function groupByChange(siblings: readonly ReadSibling[], base: ReadSibling): Dra
   // One device can write many changes within a millisecond, as an undo or a batch does.
   const ancestryOf = ({ past }: ReadSibling): CausalContext => union(beyond(past, base), rivalMarksIn(past));
   const drafts: Draft[] = [];
-  for (const group of groupBy(siblings.toSorted(byDot), lastChangeOf).values()) {
+  for (const group of Map.groupBy(siblings.toSorted(byDot), lastChangeOf).values()) {
     const hasRepetitions = seenTwice(group.map(ancestryOf)).upper.size > 0;
     const ofGroup: Draft[] = [];
     for (const one of group) {
@@ -161,7 +160,7 @@ function byDot(a: ReadSibling, b: ReadSibling): number {
 /** One draft for each change that no other has replaced. */
 function draftsOf({ siblings, base, earlier }: Versions): Draft[] {
   const drafts = groupByChange(siblings, base);
-  const byChange = groupBy(earlier, lastChangeOf);
+  const byChange = Map.groupBy(earlier, lastChangeOf);
   const earlierOf = new Map(drafts.map((draft) => [draft, byChange.get(lastChangeOf(draft.head))]));
   const seenOf = (draft: Draft, by: Draft): readonly ReadSibling[] =>
     earlierOf.get(draft)?.filter((one) => covers(covering(by.own), dotOf(one.dot))) ?? [];

@@ -6,7 +6,6 @@ import { KEY_BYTES_MAX } from '../../../p2p/bounds.ts';
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
 import { type Keys, mergesAutomatically } from '../../base/engine/keys.ts';
 import type { KeyName, WrittenTarget } from '../../contract/index.ts';
-import { groupBy } from '../../shared/group-by.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
 import { distinctNames } from '../../shared/links/graph.ts';
 import type { Move } from '../../shared/links/plan.ts';
@@ -45,7 +44,7 @@ export async function repairDeadLinks(
   editedAt?: KeyName,
 ): Promise<boolean> {
   const { ports, routes } = init;
-  const byTitle = groupBy(vacated, ({ key }) => titleKey(key));
+  const byTitle = Map.groupBy(vacated, ({ key }) => titleKey(key));
   const dead = new Map<string, readonly WrittenTarget[]>();
   const moves = new Map<string, Move>();
   const targets: KeyName[] = [];

@@ -20,7 +20,6 @@ import { type Progress, WorkQueue } from '../../base/runtime/work-queue.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
-import { groupBy } from '../../shared/group-by.ts';
 import type { Move } from '../../shared/links/plan.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { hasCode } from '../../shared/reads.ts';
@@ -324,7 +323,7 @@ export class Forwarder {
   async #reclaimColumns(names: readonly KeyName[], forwarded: readonly Move[]): Promise<void> {
     const { engine } = this.#init;
     const now = new Map(forwarded.map(({ from, to }) => [keyId(from), to]));
-    for (const [bucket, group] of groupBy(names, (name) => name.bucket)) {
+    for (const [bucket, group] of Map.groupBy(names, (name) => name.bucket)) {
       const records = group.map((name) => now.get(keyId(name)) ?? name);
       await unlessSchemaRefused(this.#scope.log, reclaimColumns(engine, bucket, records));
     }

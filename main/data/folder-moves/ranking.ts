@@ -1,6 +1,5 @@
 /** Orders the moves of prefixes by what their jobs had seen, and decides between those that were made apart. */
 import type { KeyName } from '../../contract/index.ts';
-import { groupBy } from '../../shared/group-by.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import type { Entry } from './entries.ts';
 
@@ -148,7 +147,7 @@ export class Ranking {
 
   #inCausalOrder(entries: readonly Entry[]): readonly Entry[] {
     const sorted = entries.toSorted((a, b) => b.from.key.length - a.from.key.length || (a.id < b.id ? -1 : 1));
-    const later = groupBy(
+    const later = Map.groupBy(
       sorted.flatMap((entry) => entry.seen.map((job) => ({ job, entry }))),
       ({ job }) => job,
     );

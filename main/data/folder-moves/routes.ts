@@ -7,7 +7,6 @@
 import * as v from 'valibot';
 import type { CausalContext } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
-import { groupBy } from '../../shared/group-by.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import { asContext, CARRIED, KNOWN, type Marks, decodeFolderMoveMarks } from './marks.ts';
 import type { Entry } from './entries.ts';
@@ -52,10 +51,10 @@ export class Routes {
     this.entries = this.#ranking.entries;
     const open = this.entries.filter(({ isEnded }) => !isEnded);
     this.rules = [...open.flatMap((entry) => this.#correctionsOf(entry)), ...open];
-    this.#byBucket = groupBy(this.rules, ({ from }) => from.bucket);
-    this.#byJob = groupBy(open, ({ job }) => job);
+    this.#byBucket = Map.groupBy(this.rules, ({ from }) => from.bucket);
+    this.#byJob = Map.groupBy(open, ({ job }) => job);
     const undone = new Set(this.entries.map(({ undoes }) => undoes));
-    this.abandoned = groupBy(
+    this.abandoned = Map.groupBy(
       this.entries.filter(
         ({ isEnded, forwards, from, job }) => isEnded && forwards && from.key === '' && !undone.has(job),
       ),

@@ -3,7 +3,6 @@ import { covers, type ReadSibling } from '../../../p2p/index.ts';
 import { writeKind, writeTraits } from '../../../p2p/write-id.ts';
 import { dotOf } from '../../base/formats/versions.ts';
 import type { KeyName, WrittenTarget } from '../../contract/index.ts';
-import { groupBy } from '../../shared/group-by.ts';
 import { scanNote } from '../../shared/links/scan.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import type { TrailVersion } from '../moves/index.ts';
@@ -34,16 +33,16 @@ export function rewrittenLinksIn(histories: readonly (readonly VersionAt[])[], s
   const isRewritten = histories.flat().some((one) => writeKind(one) === 'relink');
   const added = isRewritten ? histories.flatMap(addedLines) : [];
   const isRewrite = ({ version }: (typeof added)[number]): boolean => writeKind(version) === 'relink';
-  const rewrites = groupBy(added.filter(isRewrite), ({ replaced }) => replaced);
+  const rewrites = Map.groupBy(added.filter(isRewrite), ({ replaced }) => replaced);
   const edits = added.filter((one) => !isRewrite(one));
-  const writers = groupBy(edits, ({ line }) => line);
+  const writers = Map.groupBy(edits, ({ line }) => line);
   const present = new Set(siblings.map(textOf).flatMap(linesOf));
   const replaced = new Occurrences([...writers.keys()].filter((line) => rewrites.has(line)).join('\n'));
   return ({ note, dot, link }: AddedLink): { readonly line: string; readonly link: WrittenTarget } | undefined => {
     const isOwn = ({ version }: (typeof added)[number]): boolean => version.dot === dot && isSameKey(version.at, note);
     /** The position of the link among the links of each line. */
     const places = new Map<string, number>();
-    for (const [line, found] of groupBy(replaced.of(link), (at) => replaced.lineAt(at)))
+    for (const [line, found] of Map.groupBy(replaced.of(link), (at) => replaced.lineAt(at)))
       if (found.length === 1 && writers.get(line)?.some(isOwn) === true)
         places.set(
           line,

@@ -18,7 +18,6 @@ import { savedRows } from '../../base/runtime/saved.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { WorkQueue } from '../../base/runtime/work-queue.ts';
 import type { KeyName } from '../../contract/index.ts';
-import { groupBy } from '../../shared/group-by.ts';
 import { distinctNames } from '../../shared/links/graph.ts';
 import { keyId, keyNameOf } from '../../shared/same-key.ts';
 import { locateVersionRecord } from '../moves/index.ts';
@@ -119,7 +118,7 @@ async function restoreLinked(init: ReturningInit, names: readonly KeyName[]): Pr
   for (let pictures = await keepDeletedWithNote(init, names); pictures.length > 0;) {
     const { linked } = await links.linkedFromOutside(pictures, deletedNotes, false);
     const unsettled: KeyName[] = [];
-    const byNote = groupBy(linked, ({ note }) => keyId(note));
+    const byNote = Map.groupBy(linked, ({ note }) => keyId(note));
     for (const note of distinctNames(linked.map((one) => one.note))) {
       const files = byNote.get(keyId(note))?.map(({ file }) => file) ?? [];
       // The picture's deletion may have arrived here before the note's.

@@ -13,7 +13,6 @@ import type { Share } from '../index-queries/question.ts';
 import type { Sql } from './link-tables.ts';
 import type { DatedRecord, DatedRow, DateQuery, DateWatch, SinceQuery } from './protocol.ts';
 import type { Decoded } from './texts.ts';
-import { groupBy } from '../../shared/group-by.ts';
 import { dayPart, ISO_DATE, timePart } from '../../shared/time-of-day.ts';
 
 export const DATE_TABLES = `
@@ -79,7 +78,7 @@ export class DateTables {
     );
     const cellsOf = (json: string): DatedRecord['siblings'][number] =>
       Object.fromEntries((JSON.parse(json) as Pairs).filter(([field]) => fields.includes(field)));
-    return [...groupBy(rows, ({ key }) => key)].map(([key, all]) => ({
+    return [...Map.groupBy(rows, ({ key }) => key)].map(([key, all]) => ({
       key,
       siblings: all.map(({ json }) => cellsOf(json)),
     }));

@@ -5,7 +5,6 @@ import { toKeyRow } from '../../base/engine/outcomes.ts';
 import * as schemas from '../../base/formats/schemas.ts';
 import type { Indexed, KeyName, Params, Result, TitlePage } from '../../contract/index.ts';
 import { mapLimit } from '../../shared/each-limit.ts';
-import { groupBy } from '../../shared/group-by.ts';
 import { tagKey } from '../../shared/links/scan.ts';
 import type { IndexQueries } from '../index-queries/index-queries.ts';
 import type { AskOptions, Gathered } from '../index-queries/question.ts';
@@ -101,7 +100,7 @@ export function openListings(search: Pick<Search, 'linkIndex'>, queries: IndexQu
       const omitted = unindexedField(queries.unindexed(coverOf(params)));
       const gathered = await askTags(params, coverOf(params));
       const all = [gathered.own, ...gathered.others].flatMap(({ tags }) => tags);
-      const tags = [...groupBy(all, ({ tag }) => tagKey(tag))]
+      const tags = [...Map.groupBy(all, ({ tag }) => tagKey(tag))]
         .sort(([a], [b]) => compareText(a, b))
         .map(([, counts]) =>
           counts.reduce((a, b) => ({ tag: compareText(a.tag, b.tag) < 0 ? a.tag : b.tag, count: a.count + b.count })),

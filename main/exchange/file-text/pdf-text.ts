@@ -1,5 +1,4 @@
 /** Extracts the text of a PDF with pdf.js. No script of the PDF runs, and nothing is rendered. */
-import '../../base/runtime/older-node.ts';
 import { fileURLToPath } from 'node:url';
 import type * as PdfJs from 'pdfjs-dist/legacy/build/pdf.mjs';
 import { listResources, readResource } from '../../base/disk/app-resources.ts';
@@ -19,12 +18,6 @@ class BinaryDataFactory {
     return new Uint8Array(await readResource(fileURLToPath(new URL(encodeURIComponent(filename), CMAPS))));
   }
 }
-
-// The Node of Electron 33 lacks this method. pdf.js uses it only to shorten the buffers of fonts.
-const buffers: ArrayBuffer & { transferToFixedLength?: (length: number) => ArrayBuffer } = ArrayBuffer.prototype;
-buffers.transferToFixedLength ??= function (this: ArrayBuffer, length) {
-  return this.slice(0, length);
-};
 
 /** The fields that pdf.js gives an annotation, for which it declares no type. */
 interface Annotation {

@@ -3,7 +3,6 @@
  * nor the folder's name matters. They are never pruned, because an export does not expire, and only its own imports
  * read them.
  */
-import { groupBy } from '../../shared/group-by.ts';
 import type { Base, BasePages } from './base-pages.ts';
 
 export interface Edits {
@@ -47,7 +46,7 @@ export class ExportEdits {
 
   async save(job: string): Promise<void> {
     for (const [bucket, unsaved] of this.#unsaved)
-      for (const [exportId, entries] of groupBy(unsaved.splice(0), (one) => one.exportId)) {
+      for (const [exportId, entries] of Map.groupBy(unsaved.splice(0), (one) => one.exportId)) {
         const { rank } = await this.#load(exportId);
         const bases = entries.map(({ base }) => base);
         await this.#pages.add({ bucket, group: { exportId }, job, rank: rank + 1 }, bases);
@@ -63,6 +62,6 @@ export class ExportEdits {
   async #read(exportId: string): Promise<Loaded> {
     const { pages, isComplete } = await this.#pages.ofGroup({ exportId });
     const bases = pages.flatMap(({ value }) => value.bases);
-    return { byOrigin: groupBy(bases, ({ origin }) => origin), isComplete, rank: pages.at(-1)?.value.rank ?? 0 };
+    return { byOrigin: Map.groupBy(bases, ({ origin }) => origin), isComplete, rank: pages.at(-1)?.value.rank ?? 0 };
   }
 }

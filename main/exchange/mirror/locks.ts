@@ -1,7 +1,6 @@
 /** Decides whether a program on this computer has a file open. The mirror neither replaces, moves nor deletes such a file. */
 import { unless } from '../../base/disk/local-file.ts';
 import { hasRandomLockName, isLockFile, lockNamesOf } from '../../base/disk/lock-names.ts';
-import { groupBy } from '../../shared/group-by.ts';
 import { folderOf } from '../../shared/links/resolve.ts';
 import { findConnection, findLeftovers } from './databases/leftovers.ts';
 import { findDatabaseOf, isDatabaseInUse } from './databases/side-files.ts';
@@ -88,7 +87,7 @@ export function lockedKeys(space: Workspace): readonly string[] {
   const matches = ledger.entries
     .filter(({ path }) => folders.has(folderOf(path)))
     .flatMap((entry) => scannedLocks(space, entry.path).map((lock) => ({ ...lock, entry })));
-  const certain = [...groupBy(matches, ({ path }) => path).values()].filter((same) => same.length === 1).flat();
+  const certain = [...Map.groupBy(matches, ({ path }) => path).values()].filter((same) => same.length === 1).flat();
   return [...new Set(certain.filter((lock) => holds(space, lock, lock.entry)).map(({ entry }) => entry.key))];
 }
 

@@ -3,7 +3,6 @@
  * order, so `Jobs/` may need a path while `JOBS/` still has files.
  */
 import { foldFileName, pathOfKey } from '../../base/disk/paths.ts';
-import { groupBy } from '../../shared/group-by.ts';
 import type { Entry } from './ledger.ts';
 import { findUse } from './locks.ts';
 import { RETURN_MS } from './records.ts';
@@ -27,10 +26,10 @@ export async function removeNumbers(space: Workspace, isDue: (key: string) => bo
     .filter(({ entry: { key } }) => isDue(key) && ledger.of(key).length === 1);
   if (numbered.length === 0) return false;
   const linked = ledger.entries.map(({ path }) => path);
-  const taken = groupBy([...new Set([...tree.found.keys(), ...tree.ignored.keys(), ...linked])], foldFileName);
+  const taken = Map.groupBy([...new Set([...tree.found.keys(), ...tree.ignored.keys(), ...linked])], foldFileName);
   const reserved = reservedPaths(space);
   const plans = new Map<string, readonly Staged[]>();
-  for (const group of groupBy(numbered, ({ from }) => from).values()) {
+  for (const group of Map.groupBy(numbered, ({ from }) => from).values()) {
     const [first] = group;
     if (first === undefined || reserved.has(foldFileName(first.to))) continue;
     const { from, to } = first;

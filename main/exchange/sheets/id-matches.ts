@@ -4,7 +4,6 @@ import { errorWithPhrase } from '../../contract/api-error.ts';
 import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
 import { toKey } from '../../base/formats/names.ts';
 import { locate, stillArriving } from '../../data/moves/index.ts';
-import { groupBy } from '../../shared/group-by.ts';
 import { retitledRow, type RowTitles, shownTitle, SUFFIX } from '../../shared/meaning/rows.ts';
 import { t } from '../../shared/messages/sheets.ts';
 import { exportedTitle } from './row-ids.ts';
@@ -27,7 +26,7 @@ interface IdContext {
 /** A row without a result is matched by its key or title. */
 export async function matchIds(rows: readonly KeyedRow[], context: IdContext): Promise<readonly RowMatch[]> {
   const matches = new Map<number, RowMatch>();
-  const records = [...groupBy(rows, ({ id }) => id?.origin).values()];
+  const records = [...Map.groupBy(rows, ({ id }) => id?.origin).values()];
   for (const group of groupsOf(records, () => UNSIZED_BYTES)) {
     context.signal?.throwIfAborted();
     for (const match of (await Promise.all(group.map((same) => matchOrRefuse(same, context)))).flat())
@@ -88,7 +87,7 @@ function withoutClashes(
   { stored, column }: IdContext,
 ): readonly RowMatch[] {
   const titleOf = (row: KeyedRow): string => shownTitle(titleIn(row, column));
-  const byTitle = groupBy(rows, titleOf);
+  const byTitle = Map.groupBy(rows, titleOf);
   const owned = new Set(
     rows.flatMap((row) => {
       const { key, newKey } = matches.get(row.number) ?? {};

@@ -22,7 +22,6 @@ import type { Keys } from '../../base/engine/keys.ts';
 import { isLive } from '../../base/formats/versions.ts';
 import { savedFile, savedValueOrUndefined } from '../../base/runtime/saved.ts';
 import type { DataFiles } from '../../base/runtime/data-files.ts';
-import { groupBy } from '../../shared/group-by.ts';
 import {
   hiddenSuffix,
   type RowTitles,
@@ -210,7 +209,7 @@ class Matcher {
       return !isSettled && typeof row.key === 'string';
     });
     const unmatched: (readonly KeyedRow[])[] = [];
-    for (const [title, group] of groupBy(open, (row) => comparedText(row, column ?? row.namedBy))) {
+    for (const [title, group] of Map.groupBy(open, (row) => comparedText(row, column ?? row.namedBy))) {
       await this.#giveWay();
       const keys = this.#unclaimed(this.#titles.titled(title)).filter((key) => !hasOwnKeys || SUFFIX.test(key));
       if (keys.length > 0) this.#matchTitle(title, group, keys);
@@ -274,7 +273,7 @@ class Matcher {
   /** Gives each repeated key to its original, and returns the other rows. The file may be sorted in any order. */
   async #findCopies(): Promise<readonly KeyedRow[]> {
     const copies: KeyedRow[] = [];
-    for (const [name, rows] of groupBy(this.#table.rows, (row) => copiedKey(row) ?? row.key)) {
+    for (const [name, rows] of Map.groupBy(this.#table.rows, (row) => copiedKey(row) ?? row.key)) {
       const key = rows[0] && this.#storedKey(rows[0]);
       if (typeof name !== 'string' || rows.length === 1 || key === undefined) continue;
       const original = await this.#findOriginalRow(key, rows);

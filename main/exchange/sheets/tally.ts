@@ -4,7 +4,6 @@ import type { ColumnSpec, SheetReport } from '../../contract/index.ts';
 import type { Phrase } from '../../contract/phrase.ts';
 import type { AmbiguousColumn, CellConflict, ReplacedRow, SheetWarning } from '../../contract/exchange/sheet-report.ts';
 import { reported } from '../../base/runtime/job-progress.ts';
-import { groupBy } from '../../shared/group-by.ts';
 import { REPORTED_ROWS_MAX } from './sheet.ts';
 
 /** `key` is empty if the row has no valid key. */
@@ -84,7 +83,7 @@ export function firstRows<Message extends { readonly row: number }>(
 
 /** Joins the entries that have the same column and kind. */
 export function joinAmbiguous(entries: readonly AmbiguousColumn[]): AmbiguousColumn[] {
-  return [...groupBy(entries, ({ kind, column }) => `${kind} ${column}`).values()].map((same) =>
+  return [...Map.groupBy(entries, ({ kind, column }) => `${kind} ${column}`).values()].map((same) =>
     same.reduce((all, { count, cells }) => ({
       ...all,
       count: all.count + count,

@@ -1,12 +1,10 @@
 /** Keeps V8's compile cache in the data folder, because the installation may be read-only or shared by several users. */
 import { existsSync, readdirSync, statSync } from 'node:fs';
-import * as nodeModule from 'node:module';
+import module from 'node:module';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { memberDataDir, RECOVERY_FILE } from '../../base/device/data-dir-name.ts';
 
-/** Electron 33 lacks this. Without the cache, startup is only slower. */
-const { enableCompileCache } = nodeModule as Partial<Pick<typeof nodeModule, 'enableCompileCache'>>;
 const WRITABLE_BY_OTHERS = 0o022;
 export const CACHE_DIR = 'compiled';
 
@@ -40,7 +38,7 @@ export function privateDataDir(argv: readonly string[], env: NodeJS.ProcessEnv):
 }
 
 export function onUnlocked(dataDir: string): void {
-  if (dataDir === lockedDir) enableCompileCache?.(join(dataDir, CACHE_DIR));
+  if (dataDir === lockedDir) module.enableCompileCache(join(dataDir, CACHE_DIR));
 }
 
 /** Checks only file names, because importing the storage modules here would keep them out of the cache. */

@@ -1,5 +1,4 @@
 /** Recognizes the currency in an amount or in a number format. Codes and symbols are those of `Intl`. */
-import { groupBy } from '../group-by.ts';
 
 /** The Windows locale ids (MS-LCID) of the regions whose currency shares its symbol. `Intl` has no such ids. */
 const LOCALE_IDS: Readonly<Record<string, readonly number[]>> = {
@@ -80,7 +79,7 @@ let currenciesBySymbol: ReadonlyMap<string, readonly { readonly currency: string
 /** Every currency that a code or a symbol such as `kr` can mean, in any region. */
 export function possibleCurrencies(sign: string): readonly string[] {
   if (CODES.has(sign)) return [sign];
-  currenciesBySymbol ??= groupBy(
+  currenciesBySymbol ??= Map.groupBy(
     [...CODES].flatMap((currency) => symbolsOf(currency).map((symbol) => ({ currency, symbol }))),
     ({ symbol }) => symbol,
   );

@@ -2,7 +2,6 @@
 import type { DeletionItem, KeyName } from '../../contract/index.ts';
 import { attemptsOf, catalogueOf, folderOf, resolveWrittenTarget, titleKey, type Catalogue } from './resolve.ts';
 import type { Scanned } from './scan.ts';
-import { groupBy } from '../group-by.ts';
 import { keyId } from '../same-key.ts';
 import { namesOfBucket } from '../folder-titles.ts';
 
@@ -158,7 +157,7 @@ export function linkedFromOutside(
     keys.has(keyId(name)) || folders.some(({ bucket, key }) => name.bucket === bucket && name.key.startsWith(key));
   const entries = files.flatMap((name) => graph.entryOf(name) ?? []).filter(({ isFile }) => isFile);
   const links = linksMentioning(graph, entries).filter(({ source }) => !source.isFile && !isInside(source));
-  const byFile = groupBy(links, ({ to }) => keyId(to));
+  const byFile = Map.groupBy(links, ({ to }) => keyId(to));
   return distinctNames(entries).flatMap((file) => {
     const notes = sortedNames(byFile.get(keyId(file))?.map(({ source }) => source) ?? []);
     const note = notes.find(({ bucket }) => bucket === file.bucket) ?? notes[0];

@@ -9,7 +9,6 @@
 import type { ColumnSpec } from '../../contract/data/tables.ts';
 import { withCurrentNames } from '../columns/renamed-record.ts';
 import { isCsv } from '../csv/separator.ts';
-import { groupBy } from '../group-by.ts';
 import { bodyFieldOf } from './body-field.ts';
 import { multiValueColumns } from './cell-values.ts';
 import { ABSENT, type Cell, type Decision } from './decision.ts';
@@ -39,7 +38,7 @@ export function autoMerge(
   if (versions.length < 2 || base === undefined || [base, ...versions].some(({ deleted }) => deleted)) return undefined;
   // The merge law would count equal texts as one version.
   const files = versions.filter(({ contentType }) => isCsv(contentType));
-  if ([...groupBy(files, ({ value }) => value).values()].some((equal) => areRivalStocktakings(equal, base)))
+  if ([...Map.groupBy(files, ({ value }) => value).values()].some((equal) => areRivalStocktakings(equal, base)))
     return undefined;
   const model = automaticModelOf(versions, base, specs, periods, key);
   const contentType = typeIn(model);

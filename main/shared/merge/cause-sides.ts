@@ -5,7 +5,6 @@
  *
  *   Ann renames a heading │ Ben edits below it │ Cy edits below it      →   Ann · Ben and Cy
  */
-import { groupBy } from '../group-by.ts';
 import { cellKey, joinedOf, sameCell, type CauseSide, type Cell, type Decision } from './decision.ts';
 import type { FormatLaw } from './format-law.ts';
 import { unlawfulLines } from './merge-law.ts';
@@ -30,7 +29,9 @@ export function causeSides(
   const caused = decisions.filter(
     ({ cause, cells }) => cause !== undefined && (cells.length > 2 || cause.kind === 'name'),
   );
-  return new Map([...groupBy(caused, ({ cause }) => cause?.id).values()].flatMap((group) => sidesOf(group, merges)));
+  return new Map(
+    [...Map.groupBy(caused, ({ cause }) => cause?.id).values()].flatMap((group) => sidesOf(group, merges)),
+  );
 }
 
 function sidesOf(group: readonly Decision[], merges: PartialMerges): readonly [Decision, readonly CauseSide[]][] {
@@ -39,7 +40,7 @@ function sidesOf(group: readonly Decision[], merges: PartialMerges): readonly [D
   const changers = [...(group[0]?.cells.keys() ?? [])]
     .filter((column) => group.some((one) => !sameCell(merges.cellOf(one, [column]), merges.cellOf(one, []))))
     .sort((a, b) => (keyOf([a]) < keyOf([b]) ? -1 : 1));
-  const variants = [...groupBy(changers, (column) => keyOf([column])).values()];
+  const variants = [...Map.groupBy(changers, (column) => keyOf([column])).values()];
   const parties = partiesOf(variants, (columns) => agree(group, columns, merges));
   const widened = withOtherNames(group, parties, merges);
   if (parties.length === variants.length && widened === undefined) return [];

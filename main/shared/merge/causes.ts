@@ -2,7 +2,6 @@
  * Finds why the merge law rejected the passages of a text, and gives those with one cause the same `cause`. Two passages
  * are linked if they have the same rejected line, or if one changes an ancestor of the other's rejected line.
  */
-import { groupBy } from '../group-by.ts';
 import { interdependent, joinedOf, type Cause, type Decision } from './decision.ts';
 import { BYTE_ORDER_MARK } from './json-source.ts';
 import type { Violations } from './merge-law.ts';
@@ -39,9 +38,9 @@ export function withCauses(
   violations: Violations,
   formatLinks: readonly Link[],
 ): ReadonlyMap<Decision, Decision> {
-  const occurrences = groupBy(texts.flatMap(linesOf), ({ content }) => content);
+  const occurrences = Map.groupBy(texts.flatMap(linesOf), ({ content }) => content);
   const links = [...violations].flatMap(([line, kind]): Link[] => {
-    const byOwner = groupBy(occurrences.get(line) ?? [], ({ owner }) => owner);
+    const byOwner = Map.groupBy(occurrences.get(line) ?? [], ({ owner }) => owner);
     const owners = [...byOwner.keys()].filter((owner): owner is Decision => owner !== undefined && rejected.has(owner));
     const above = owners.flatMap((owner) => parentLinks(owner, byOwner.get(owner) ?? []));
     const others = owners.filter((owner) => !above.some((link) => link.decisions.includes(owner)));
@@ -84,7 +83,7 @@ function parentLinks(decision: Decision, occurrences: readonly Line[]): readonly
   const ancestors = new Set<Line>();
   for (const line of occurrences)
     for (let above = line.parent; above !== undefined; above = above.parent) ancestors.add(above);
-  return [...groupBy([...ancestors], ({ content }) => withoutLevel(content)).values()]
+  return [...Map.groupBy([...ancestors], ({ content }) => withoutLevel(content)).values()]
     .filter((same) => textsOf(same) < textsOf(occurrences))
     .flat()
     .flatMap(({ content, owner }): Link[] =>

@@ -4,7 +4,6 @@
  * 1. No section defines a name more often than in every version (see definitions.ts).
  * 2. A text or a code block that is JSON in every version is JSON in the result.
  */
-import { groupBy } from '../group-by.ts';
 import type { Excerpt, Link } from './causes.ts';
 import { joinedOf, type Decision } from './decision.ts';
 import { definitionsIn, type Definition, type Syntax } from './definitions.ts';
@@ -77,7 +76,7 @@ export class FormatLaw {
     const repeated = this.#repeatedIn(result);
     if (repeated.length === 0) return [];
     const idOf = ([first]: readonly Definition[]): string => `${first?.section.title}\n${first?.name}`;
-    const written = groupBy(
+    const written = Map.groupBy(
       this.#versions.flatMap((lines) => this.#repeatedIn(lines)),
       idOf,
     );
@@ -86,7 +85,7 @@ export class FormatLaw {
 
   #repeatedIn(lines: Lines): readonly (readonly Definition[])[] {
     const definitions = definitionsIn(withoutMark(lines), this.#syntax);
-    const groups = groupBy(definitions, ({ section, name }) => `${section.start} ${name}`);
+    const groups = Map.groupBy(definitions, ({ section, name }) => `${section.start} ${name}`);
     return [...groups.values()].filter(({ length }) => length > 1);
   }
 

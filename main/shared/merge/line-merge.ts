@@ -9,7 +9,6 @@
  *
  * Lines are taken whole. The result is a proposal, which callers check with merge-law.ts.
  */
-import { groupBy } from '../group-by.ts';
 import { unitedInsertions } from './insertions.ts';
 import { bareLine } from './line-ends.ts';
 import { isBlankLine, isItem, unticked } from './outline.ts';
@@ -54,7 +53,7 @@ export function withWholeRuns(
     .filter(({ at, end, lines }) => lines.length > end - at)
     .flatMap((edit) => edit.lines.map((line) => ({ edit, entry: entryOf(line) })));
   const texts = new Map(edits.map((edit) => [edit, edit.lines.map(bareLine).join('\n')]));
-  const sharesSome = [...groupBy(entries, ({ entry }) => entry)].some(([entry, all]) => {
+  const sharesSome = [...Map.groupBy(entries, ({ entry }) => entry)].some(([entry, all]) => {
     const parties = [...new Map(all.map(({ edit }) => [edit.sides.join(), edit.sides])).values()];
     const areApart = parties.some((one) => parties.some((other) => !one.some((side) => other.includes(side))));
     return entry !== undefined && areApart && new Set(all.map(({ edit }) => texts.get(edit))).size > 1;

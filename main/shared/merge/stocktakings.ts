@@ -4,7 +4,6 @@ import { comparedMeaningOf, readCell } from '../csv/cell-meaning.ts';
 import { csvRows } from '../csv/csv-rows.ts';
 import { fileSeparator, isCsv, SEPARATOR_LINE } from '../csv/separator.ts';
 import { isPlainNumber } from '../fields/column-types.ts';
-import { groupBy } from '../group-by.ts';
 import { isObject, member } from './json-value.ts';
 import { columnOf, type EqualVersions, groupEqual, mergeKindOf, type MergeKind, type Version } from './versions.ts';
 
@@ -48,7 +47,7 @@ function filledRowsOf({ value, contentType }: Version): Rows {
 
 /** The multiset difference: `rows` minus `others`. */
 function without(rows: Rows, others: Rows): Rows {
-  const grouped = (all: Rows) => groupBy(all, (cells) => JSON.stringify(cells));
+  const grouped = (all: Rows) => Map.groupBy(all, (cells) => JSON.stringify(cells));
   const equal = grouped(others);
   return [...grouped(rows)].flatMap(([key, group]) => group.slice(equal.get(key)?.length ?? 0));
 }

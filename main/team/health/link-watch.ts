@@ -4,7 +4,6 @@
  */
 import type { MemberId } from '../../../p2p/index.ts';
 import type { RunningHost } from '../../base/engine/engine.ts';
-import { groupBy } from '../../shared/group-by.ts';
 import { sum } from '../../shared/sum.ts';
 
 type LinkTraffic = Pick<ReturnType<RunningHost['connections']>[number], 'member' | 'admitted' | 'sent' | 'received'>;
@@ -36,7 +35,7 @@ export class LinkWatch {
 
   /** @param isLagging This process was busy or suspended, so a low rate says nothing of the link. */
   sample(connections: readonly LinkTraffic[], elapsedMs: number, isLagging: boolean): void {
-    const byMember = groupBy(
+    const byMember = Map.groupBy(
       connections.filter(({ admitted }) => admitted),
       ({ member }) => member,
     );

@@ -3,7 +3,7 @@
  * ChaCha20-Poly1305. Noise's default is used if the binary does not load.
  *
  * The binary is loaded directly, so that the desktop app ships one file and none of the package's loaders. Pinned:
- * sodium-native 5.2.
+ * sodium-native 5.3.
  */
 import { createRequire } from 'node:module';
 import type { ICryptoInterface } from '@libp2p/noise';

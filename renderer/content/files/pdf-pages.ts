@@ -39,12 +39,6 @@ const READ_BYTES_MAX = 256 * 1024 * 1024;
 const PARTS = 'pdf/';
 const POLICY = 'ringleaf-worker';
 
-// Chromium before 132 lacks this method, with which pdf.js loads character maps and fonts.
-const responses: Partial<Response> = Response.prototype;
-responses.bytes ??= async function (this: Response) {
-  return new Uint8Array(await this.arrayBuffer());
-};
-
 /**
  * @param gone Aborts loading and closes the document.
  * @throws Error if the file is not a PDF, is damaged, or needs a password.

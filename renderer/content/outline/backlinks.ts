@@ -2,7 +2,6 @@
 import type { Api, ColumnSpec, KeyName, Result } from '../../../main/contract/index.ts';
 import { titleCell } from '../../../main/shared/meaning/rows.ts';
 import type { FormulaRecord } from '../../../main/shared/formula/formulas.ts';
-import { groupBy } from '../../../main/shared/group-by.ts';
 import { titleOf } from '../../../main/shared/links/targets.ts';
 import { hasCode } from '../../../main/shared/reads.ts';
 import { keyId } from '../../../main/shared/same-key.ts';
@@ -59,7 +58,7 @@ async function readBacklinks(client: Client, name: KeyName): Promise<Backlinks> 
   });
   let linking: Result<'linkingRows'> | undefined;
   const groups: BacklinkGroup[] = [];
-  for (const [bucket, names] of groupBy<KeyName, string>(backlinks, (source) => source.bucket)) {
+  for (const [bucket, names] of Map.groupBy(backlinks, (source) => source.bucket)) {
     const keys = names.slice(0, LISTED_MAX).map(({ key }) => key);
     const { columns } = await client.schema({ bucket });
     if (columns.some(({ kind }) => kind === 'link')) linking ??= await client.linkingRows({ items: [name] });

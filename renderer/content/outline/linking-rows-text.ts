@@ -4,7 +4,6 @@ import { titleOfRow } from '../../../main/shared/meaning/rows.ts';
 import { visible } from '../../../main/shared/visible.ts';
 import { visibleFolder } from '../../client/folder-names.ts';
 import { valuesIn } from '../columns/row-values.ts';
-import { groupBy } from '../../../main/shared/group-by.ts';
 import { t } from './messages.ts';
 
 type Client = Pick<Api, 'linkingRows' | 'rows' | 'schema'>;
@@ -17,7 +16,7 @@ export async function linkingRowsText(client: Client, items: readonly DeletionIt
     const { rows, complete, partial, unindexed } = await client.linkingRows({
       items: items.map(({ bucket, key, folder = false }) => ({ bucket, key, folder })),
     });
-    const tables = [...groupBy(rows, ({ bucket }) => bucket)];
+    const tables = [...Map.groupBy(rows, ({ bucket }) => bucket)];
     const texts = await Promise.all(tables.map(([bucket, some]) => describeLostLinks(client, bucket, some)));
     if (!complete || partial || unindexed) texts.push(t('rowsUnchecked'));
     return texts.join(' ') || undefined;

@@ -10,7 +10,6 @@
  * somebody has written.
  */
 import type { TypedSplice } from '../../../main/contract/index.ts';
-import { groupBy } from '../../../main/shared/group-by.ts';
 import { splitUnspacedCharacters } from '../../../main/shared/merge/unspaced-words.ts';
 import type { Span } from '../../../main/shared/span.ts';
 import type { Piece } from './rebase.ts';
@@ -51,7 +50,7 @@ export function withoutRivals<T extends Piece & { readonly typing: Typing }>(
   for (const stretch of stretchesOf(text, edits)) {
     const own = new Set(tokensOf(text.slice(stretch.from, stretch.to)));
     const drawn = new Set<Typing>();
-    for (const [typing, splices] of groupBy(stretch.splices, (mark) => mark.typing)) {
+    for (const [typing, splices] of Map.groupBy(stretch.splices, (mark) => mark.typing)) {
       drawn.add(typing);
       const tried = stretch.splices.filter((mark) => drawn.has(mark.typing));
       const shown = new Set(tokensOf(edited(text, { ...stretch, splices: tried })));

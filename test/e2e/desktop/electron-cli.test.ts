@@ -8,11 +8,10 @@ import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { after, before, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { build, DESKTOP_APP } from '../../../main/scripts/build.ts';
 import { CLI_SWITCH, HEADLESS_SWITCHES, SWAPPED_SWITCH } from '../../../main/desktop/cli-mode.ts';
 import { removeDir, type RunningMember, startMember, temporaryDir } from '../../cluster/harness/member-harness.ts';
 import { TIMEOUT } from '../../patience.ts';
-import { provideElectron } from '../../provide/index.ts';
+import { provideDesktopBuild, provideElectron } from '../../provide/index.ts';
 
 /** Several times larger than a pipe buffer. */
 const VALUE = 'x'.repeat(900_000);
@@ -21,9 +20,10 @@ const READ_PAUSE_MS = 100;
 let dir: string;
 let member: RunningMember;
 let electron: string;
+let appDir: string;
 
 before(async () => {
-  await build({ only: ['main'] });
+  appDir = join(await provideDesktopBuild(), 'dist/main');
   electron = (await provideElectron()).executablePath;
   dir = await temporaryDir();
   member = await startMember(join(dir, 'member'), 'desk', ['--create-team', 'Lab', '--partitions', '8']);
@@ -102,7 +102,7 @@ function ringleaf(...args: string[]): ChildProcessWithoutNullStreams {
 }
 
 function argsOf(command: readonly string[]): readonly string[] {
-  return [...HEADLESS_SWITCHES, DESKTOP_APP, CLI_SWITCH, '--', ...command];
+  return [...HEADLESS_SWITCHES, appDir, CLI_SWITCH, '--', ...command];
 }
 
 function environment(): NodeJS.ProcessEnv {

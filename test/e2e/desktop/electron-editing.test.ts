@@ -6,7 +6,6 @@ import { randomBytes } from 'node:crypto';
 import { existsSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { test } from 'node:test';
-import { build } from '../../../main/scripts/build.ts';
 import { removeDir, startTeam, temporaryDir } from '../../cluster/harness/member-harness.ts';
 import { answered, writeToAll } from '../../cluster/harness/team-steps.ts';
 import { SLOW, TIMEOUT } from '../../patience.ts';
@@ -21,7 +20,6 @@ const headers = { 'content-type': 'application/vnd.openxmlformats-officedocument
 const workbook = (): Buffer => Buffer.concat([Buffer.from([0, 0x81]), randomBytes(1_500_000)]);
 
 test('Open hands a working copy to its program, and each save becomes a version', TIMEOUT, async (t) => {
-  await build();
   const dir = await temporaryDir();
   const [ben = assert.fail()] = await startTeam(dir, 1, 'Lab', () => ['--person', 'Ben']);
   t.after(() => ben.kill().then(() => removeDir(dir)));

@@ -4,9 +4,8 @@
 import assert from 'node:assert/strict';
 import { appendFileSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { before, test } from 'node:test';
+import { test } from 'node:test';
 import type { Page } from 'playwright-core';
-import { build } from '../../../main/scripts/build.ts';
 import { ask, removeDir, socketOf, temporaryDir, until } from '../../cluster/harness/member-harness.ts';
 import { SLOW, TIMEOUT } from '../../patience.ts';
 import { findPlainText } from '../../plain-text.ts';
@@ -18,8 +17,6 @@ const ENV = { RINGLEAF_NAME: 'Front desk', RINGLEAF_MACHINE: 'desktop', RINGLEAF
 const PASSPHRASE = 'correct horse battery';
 const MARKERS = ['quokkafolder', 'wombattitle', 'numbatbefore', 'dugongafter'] as const;
 const [FOLDER, TITLE, BEFORE, AFTER] = MARKERS;
-
-before(() => build());
 
 const storedIn = (page: Page): Promise<string> => page.evaluate(() => JSON.stringify(Object.entries(localStorage)));
 

@@ -13,10 +13,10 @@ import { promisify } from 'node:util';
 import { createPackage } from '@electron/asar';
 import manifest from '../../../package.json' with { type: 'json' };
 import { CLI_SWITCH, HEADLESS_SWITCHES } from '../../../main/desktop/cli-mode.ts';
-import { build, filesBelow, PROJECT_ROOT } from '../../../main/scripts/build.ts';
+import { filesBelow, PROJECT_ROOT } from '../../../main/scripts/build.ts';
 import { ask, freePort, removeDir, socketOf, soon, temporaryDir } from '../../cluster/harness/member-harness.ts';
 import { TIMEOUT } from '../../patience.ts';
-import { provideElectron } from '../../provide/index.ts';
+import { provideDesktopBuild, provideElectron } from '../../provide/index.ts';
 import { type DesktopUnderTest, launchDesktop } from './electron-harness.ts';
 import { captureFailedTests } from '../harness/failures.ts';
 
@@ -33,7 +33,6 @@ let files: Files;
 captureFailedTests();
 
 before(async () => {
-  await build({ only: ['main', 'renderer'] });
   electron = (await provideElectron()).executablePath;
   dir = await temporaryDir();
   await writeFolder(join(dir, 'sample'), { 'inner.txt': Buffer.from('inner') });
@@ -166,10 +165,18 @@ test('the app reads its version, pages and SQLite from its own archive', TIMEOUT
 
 /** Returns the folder to pass to Electron. Packages with native binaries stay outside the archive. */
 async function packApp(): Promise<string> {
-  for (const part of ['package.json', 'dist/main', 'dist/renderer', 'node_modules/node-sqlite3-wasm'])
-    await cp(join(PROJECT_ROOT, part), join(dir, 'app', part), { recursive: true });
+  const built = await provideDesktopBuild();
+  for (const part of ['package.json', 'dist/main', 'dist/renderer'])
+    await cp(join(built, part), join(dir, 'app', part), { recursive: true });
+  const sqlite = 'node_modules/node-sqlite3-wasm';
+  await cp(join(PROJECT_ROOT, sqlite), join(dir, 'app', sqlite), { recursive: true });
   await createPackage(join(dir, 'app'), join(dir, 'app.asar'));
-  await symlink(join(PROJECT_ROOT, 'node_modules'), join(dir, 'node_modules'));
+  await mkdir(join(dir, 'node_modules'));
+  for (const [root, name] of [
+    [PROJECT_ROOT, 'classic-level'],
+    [built, 'sodium-native'],
+  ] as const)
+    await symlink(join(root, 'node_modules', name), join(dir, 'node_modules', name));
   return join(dir, 'app.asar/dist/main');
 }
 

@@ -5,8 +5,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type * as Electron from 'electron';
 import { _electron, type ElectronApplication, errors, type Page } from 'playwright-core';
-import { DESKTOP_APP } from '../../../main/scripts/build.ts';
-import { NO_PREPAINT, provideElectron, provideXvfb } from '../../provide/index.ts';
+import { NO_PREPAINT, provideDesktopBuild, provideElectron, provideXvfb } from '../../provide/index.ts';
 import { PATIENCE_MS, STEP_MS } from '../../patience.ts';
 import { orphansAfter, type ProcessInfo, processesMarked } from './orphans.ts';
 import { captureFailure, watchContext } from '../harness/failures.ts';
@@ -19,7 +18,7 @@ const LAUNCH_TRIES_MS = [30_000, 60_000, 120_000, PATIENCE_MS];
 const POLL_MS = 50;
 
 export interface DesktopOptions {
-  /** A folder with a package.json. Defaults to this project, which must be built first. */
+  /** A folder with a package.json. Defaults to this project's build. */
   readonly appDir?: string;
   /** Runs this packaged app instead of Electron with `appDir`. */
   readonly executablePath?: string;
@@ -52,6 +51,7 @@ export interface DesktopUnderTest {
 /** Launches Electron on its own display. The environment always selects loopback and disables mDNS. */
 export async function launchDesktop(options: DesktopOptions = {}): Promise<DesktopUnderTest> {
   const electron = options.executablePath === undefined ? await provideElectron() : null;
+  const appArgs = electron === null ? [] : [options.appDir ?? join(await provideDesktopBuild(), 'dist/main')];
   const xvfb = await provideXvfb();
   const dataDir = options.dataDir ?? mkdtempSync(join(tmpdir(), 'ringleaf-desktop-'));
   const mark = `RINGLEAF_DATA_DIR=${dataDir}`;
@@ -69,7 +69,7 @@ export async function launchDesktop(options: DesktopOptions = {}): Promise<Deskt
   try {
     const app = await launched(mark, {
       executablePath: options.executablePath ?? electron?.executablePath ?? '',
-      args: [...switches(options), ...appArgument(options), ...(options.args ?? [])],
+      args: [...switches(options), ...appArgs, ...(options.args ?? [])],
       env: environment({ dataDir, display: xvfb.display, extra: options.env ?? {} }),
     });
     app.context().setDefaultTimeout(STEP_MS);
@@ -195,10 +195,6 @@ async function launched(mark: string, options: LaunchOptions): Promise<ElectronA
 /** Chromium's sandbox does not run as root. */
 function switches({ prepaint = false }: DesktopOptions): readonly string[] {
   return [...(process.getuid?.() === 0 ? ['--no-sandbox'] : []), ...(prepaint ? [] : [NO_PREPAINT])];
-}
-
-function appArgument(options: DesktopOptions): readonly string[] {
-  return options.executablePath === undefined ? [options.appDir ?? DESKTOP_APP] : [];
 }
 
 interface Surroundings {

@@ -4,9 +4,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { before, test } from 'node:test';
+import { test } from 'node:test';
 import type { Page } from 'playwright-core';
-import { build } from '../../../main/scripts/build.ts';
 import { removeDir, temporaryDir } from '../../cluster/harness/member-harness.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { assertAccessible, goTo } from '../harness/browser.ts';
@@ -19,8 +18,6 @@ const ENV = { RINGLEAF_NAME: 'Front desk', RINGLEAF_MACHINE: 'desktop', RINGLEAF
 /** Selects Electron's fallback for systems without a keychain, which offers no protection. */
 const FALLBACK = ['--password-store=basic'];
 const BY_KEYCHAIN = 2;
-
-before(() => build());
 
 async function makeTeam(page: Page): Promise<void> {
   await page.getByTestId('team-name').fill('Lab');

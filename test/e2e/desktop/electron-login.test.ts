@@ -6,7 +6,6 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { after, before, test } from 'node:test';
 import type { ElectronApplication } from 'playwright-core';
-import { build } from '../../../main/scripts/build.ts';
 import { textPrefix } from '../../../renderer/workspace/editor/drafts/drafts.ts';
 import { ask, removeDir, socketOf, startMember, temporaryDir } from '../../cluster/harness/member-harness.ts';
 import { TIMEOUT } from '../../patience.ts';
@@ -16,7 +15,6 @@ import { catchNotifications, type DesktopOptions, untilShown, withDesktop } from
 
 let dir: string;
 before(async () => {
-  await build({ only: ['main', 'renderer'] });
   dir = await temporaryDir();
   writeFileSync(join(dir, 'dbus-send'), '#!/bin/sh\necho "boolean true"\n', { mode: 0o755 });
 });

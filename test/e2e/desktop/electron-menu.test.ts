@@ -4,7 +4,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
-import { build } from '../../../main/scripts/build.ts';
 import { ask, socketOf } from '../../cluster/harness/member-harness.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { goTo } from '../harness/browser.ts';
@@ -24,7 +23,6 @@ const get = (path: string) => ask(socketOf(desktop.dataDir), 'GET', `/v1/buckets
 captureFailedTests();
 
 before(async () => {
-  await build();
   desktop = await launchDesktop({ env: { RINGLEAF_CREATE_TEAM: 'Lab', RINGLEAF_PERSON: 'Ada', RINGLEAF_NO_DHT: '1' } });
   await desktop.page.getByTestId('team-switcher').waitFor();
   for (const [path, value] of Object.entries({

@@ -8,7 +8,6 @@ import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import type { JSHandle, Page } from 'playwright-core';
-import { build } from '../../../main/scripts/build.ts';
 import { removeDir, type RunningMember, startTeam, temporaryDir } from '../../cluster/harness/member-harness.ts';
 import { answered, writeToAll } from '../../cluster/harness/team-steps.ts';
 import { SLOW, TIMEOUT } from '../../patience.ts';
@@ -33,7 +32,6 @@ let page: Page;
 captureFailedTests();
 
 before(async () => {
-  await build({ only: ['main', 'renderer'] });
   dir = await temporaryDir();
   session = await startDesktopSession(join(dir, 'home'));
   [ben = assert.fail()] = await startTeam(dir, 1, 'Lab', () => ['--person', 'Ben']);

@@ -5,9 +5,8 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { before, test, type TestContext } from 'node:test';
+import { test, type TestContext } from 'node:test';
 import type { ElectronApplication } from 'playwright-core';
-import { build } from '../../../main/scripts/build.ts';
 import { ask, removeDir, socketOf, soon, temporaryDir } from '../../cluster/harness/member-harness.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { type DesktopOptions, type DesktopUnderTest, untilShown } from './electron-harness.ts';
@@ -19,8 +18,6 @@ import {
   withDoomedDesktop,
   withTray,
 } from './shutdown-steps.ts';
-
-before(() => build({ only: ['main', 'renderer'] }));
 
 async function memberPid({ app }: DesktopUnderTest): Promise<number> {
   const metrics = await app.evaluate(({ app: electron }) => electron.getAppMetrics());

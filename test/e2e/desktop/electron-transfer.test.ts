@@ -6,7 +6,6 @@ import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, symli
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import type { ElectronApplication, Page } from 'playwright-core';
-import { build } from '../../../main/scripts/build.ts';
 import { removeDir, temporaryDir } from '../../cluster/harness/member-harness.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { assertAccessible, dropPaths, goTo } from '../harness/browser.ts';
@@ -27,7 +26,6 @@ const NOTES = ['freezer.md', 'opening.md', 'plan.md'];
 
 let dir: string;
 before(async () => {
-  await build();
   dir = await temporaryDir();
 });
 after(() => removeDir(dir));

@@ -2,19 +2,16 @@
 // @needs electron
 /** Tests the packed app while nobody watches its window: refused notifications, and a store that is locked at login. */
 import assert from 'node:assert/strict';
-import { execFile } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { after, before, test, type TestContext } from 'node:test';
-import { promisify } from 'node:util';
 import { ClassicLevel } from 'classic-level';
 import type * as Electron from 'electron';
 import type { ElectronApplication } from 'playwright-core';
 import { STORE_DIR } from '../../../main/base/device/data-dir.ts';
-import { PROJECT_ROOT } from '../../../main/scripts/build.ts';
 import { ask, removeDir, socketOf, startMember, temporaryDir } from '../../cluster/harness/member-harness.ts';
 import { SLOW, TIMEOUT } from '../../patience.ts';
-import { provideElectron } from '../../provide/index.ts';
+import { packDesktop, prepareForTests } from '../../provide/index.ts';
 import { soon } from '../harness/polling.ts';
 import { type DesktopOptions, untilShown, withDesktop } from './electron-harness.ts';
 
@@ -23,16 +20,10 @@ declare global {
   var lockDialog: { readonly text: string; readonly answer: (response: number) => void } | undefined;
 }
 
-const PACK_TIMEOUT_MS = 600_000;
-
 let dir: string;
 before(async () => {
   dir = await temporaryDir();
-  const { dist, version } = await provideElectron();
-  const args = ['--for-test', '--electron-dist', dist, '--electron-version', version, '--out', join(dir, 'packed')];
-  await promisify(execFile)(process.execPath, [join(PROJECT_ROOT, 'main/scripts/pack.ts'), ...args], {
-    timeout: PACK_TIMEOUT_MS,
-  });
+  await prepareForTests(await packDesktop(join(dir, 'packed')));
   mkdirSync(join(dir, 'bin'));
   const script = '#!/bin/sh\nif [ -e "$0.tray" ]; then echo "boolean true"; else echo "boolean false"; fi\n';
   writeFileSync(join(dir, 'bin/dbus-send'), script, { mode: 0o755 });

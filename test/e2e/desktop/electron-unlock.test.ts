@@ -4,9 +4,8 @@
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { before, test } from 'node:test';
+import { test } from 'node:test';
 import type { ElectronApplication, Page } from 'playwright-core';
-import { build } from '../../../main/scripts/build.ts';
 import { removeDir, temporaryDir, until } from '../../cluster/harness/member-harness.ts';
 import { DeviceKey } from '../../../p2p/libp2p/keys/device-key.ts';
 import { unlockWordsOf } from '../../../main/base/formats/printed-words.ts';
@@ -20,7 +19,6 @@ import { soon } from '../harness/polling.ts';
 const ENV = { RINGLEAF_NAME: 'Front desk', RINGLEAF_MACHINE: 'desktop', RINGLEAF_NO_DHT: '1' };
 const PASSPHRASE = 'correct horse & battery+';
 
-before(() => build());
 
 const unlock = async (page: Page, passphrase: string): Promise<void> => {
   await page.getByLabel('Passphrase').fill(passphrase);

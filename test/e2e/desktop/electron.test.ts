@@ -4,7 +4,6 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { after, afterEach, before, test } from 'node:test';
-import { build } from '../../../main/scripts/build.ts';
 import type { RunningMember } from '../../cluster/harness/member-harness.ts';
 import { ask, removeDir, socketOf, startMember, temporaryDir, until } from '../../cluster/harness/member-harness.ts';
 import { allKept, allSeeAll, type Asked, writeUntilDead } from '../../cluster/harness/team-steps.ts';
@@ -25,7 +24,6 @@ let dir: string;
 const mates: RunningMember[] = [];
 
 before(async () => {
-  await build();
   dir = await temporaryDir();
 });
 afterEach(async () => {

@@ -24,8 +24,9 @@ import { promisify } from 'node:util';
 import { listPackage } from '@electron/asar';
 import { FuseV1Options, getCurrentFuseWire } from '@electron/fuses';
 import { PROJECT_ROOT } from '../../../main/scripts/build.ts';
+import { makeDeb } from '../../../main/scripts/deb.ts';
 import { ask, startMember } from '../../cluster/harness/member-harness.ts';
-import { provideElectron } from '../../provide/index.ts';
+import { packDesktop, prepareForTests } from '../../provide/index.ts';
 import { PATIENCE_MS } from '../../patience.ts';
 import { teamMenu } from '../harness/browser.ts';
 import { type DesktopUnderTest, withDesktop } from '../desktop/electron-harness.ts';
@@ -36,7 +37,6 @@ import { soon } from '../harness/polling.ts';
 import { screenshot, writeNote } from '../harness/story.ts';
 
 const run = promisify(execFile);
-const PACK_TIMEOUT_MS = 600_000;
 const FILE_BYTES = 24 * 1024 * 1024;
 const WAIT_MS = PATIENCE_MS;
 /** Each fuse is stored as one ASCII digit in the executable. */
@@ -61,18 +61,21 @@ const CIPHER = '/node_modules/sodium-native/prebuilds/linux-x64/sodium-native.no
 describe('the packed app', { concurrency: false }, () => {
   let outDir: string;
   let appDir: string;
+  /** As users get them. */
+  let files: readonly string[];
+  let fuses: Awaited<ReturnType<typeof getCurrentFuseWire>>;
 
   before(async () => {
     outDir = mkdtempSync(join(tmpdir(), 'ringleaf-packed-'));
-    const { dist, version } = await provideElectron();
-    const args = ['--deb', '--for-test', '--electron-dist', dist, '--electron-version', version, '--out', outDir];
-    await run(process.execPath, [join(PROJECT_ROOT, 'main/scripts/pack.ts'), ...args], { timeout: PACK_TIMEOUT_MS });
-    appDir = join(outDir, 'linux-unpacked');
+    appDir = await packDesktop(outDir);
+    files = listPackage(join(appDir, 'resources/app.asar'), { isPack: false });
+    fuses = await getCurrentFuseWire(join(appDir, 'ringleaf'));
+    await prepareForTests(appDir);
+    await makeDeb({ appDir, outDir, compressed: false });
   });
   after(() => rmSync(outDir, { recursive: true, force: true }));
 
   test('contains only the runtime files for this platform', () => {
-    const files = listPackage(join(appDir, 'resources/app.asar'), { isPack: false });
     const outside = files.filter((file) => !file.startsWith('/node_modules'));
     const known =
       /^\/dist(\/(main|renderer))?$|^\/dist\/main\/tray(\/\w+(@2x)?\.png)?$|^\/dist\/renderer\/(assets|index\.html)$|^\/dist\/renderer\/assets\/[\w.-]+\.\w+$|^\/dist\/renderer\/help(\/[\w-]+\.json)?$|^\/dist\/renderer\/pdf(\/(cmaps|fonts))?(\/[\w-]+(\.(js|bcmap|pfb))?)?$|^\/dist\/main\/[\w-]+\.c?js$|^\/package\.json$/;
@@ -107,7 +110,7 @@ describe('the packed app', { concurrency: false }, () => {
       [],
     );
     assert.ok(existsSync(join(appDir, 'resources/app.asar.unpacked', PREBUILD)));
-    assert.equal(existsSync(join(appDir, 'resources/app')), false);
+    assert.equal(files.includes('/dist/main/polyfill.cjs'), false);
   });
 
   test('ships the licences of everything in it', () => {
@@ -119,33 +122,27 @@ describe('the packed app', { concurrency: false }, () => {
     const window = readFileSync(join(appDir, 'THIRD-PARTY-window.txt'), 'utf8');
     for (const name of ['svelte', 'bits-ui', '@codemirror/view', '@lucide/svelte', 'virtua'])
       assert.match(window, new RegExp(`^${name} \\d`, 'm'), name);
-    const asar = join(appDir, 'resources/app.asar');
     for (const name of ['classic-level', 'abstract-level', 'node-sqlite3-wasm', 'sodium-native']) {
       assert.ok(
-        listPackage(asar, { isPack: false }).some((file) => file.startsWith(`/node_modules/${name}/LICENSE`)),
+        files.some((file) => file.startsWith(`/node_modules/${name}/LICENSE`)),
         name,
       );
     }
   });
 
-  test('has hardened fuses, except the one that tests need', async () => {
-    const wire = await getCurrentFuseWire(join(appDir, 'ringleaf'));
+  test('has hardened fuses', () => {
     const wanted = {
       [FuseV1Options.RunAsNode]: DISABLE,
       [FuseV1Options.EnableNodeOptionsEnvironmentVariable]: DISABLE,
-      [FuseV1Options.EnableNodeCliInspectArguments]: ENABLE,
+      [FuseV1Options.EnableNodeCliInspectArguments]: DISABLE,
       [FuseV1Options.EnableEmbeddedAsarIntegrityValidation]: ENABLE,
       [FuseV1Options.OnlyLoadAppFromAsar]: ENABLE,
       [FuseV1Options.LoadBrowserProcessSpecificV8Snapshot]: DISABLE,
       [FuseV1Options.GrantFileProtocolExtraPrivileges]: DISABLE,
     };
     for (const [fuse, state] of Object.entries(wanted)) {
-      assert.equal(Number(wire[Number(fuse) as FuseV1Options]), state, FuseV1Options[Number(fuse)]);
+      assert.equal(Number(fuses[Number(fuse) as FuseV1Options]), state, FuseV1Options[Number(fuse)]);
     }
-    assert.match(
-      await readFile(join(PROJECT_ROOT, 'electron-builder.yml'), 'utf8'),
-      /^ {2}enableNodeCliInspectArguments: false$/m,
-    );
   });
 
   test('creates a team, copies an invite and quits without leftover processes', async () => {

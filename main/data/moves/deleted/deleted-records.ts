@@ -7,7 +7,6 @@ import type { CausalContext, EarlierVersion, HistoryOutcome, ReadSibling } from 
 import { isByMember } from '../../../../p2p/write-id.ts';
 import { type Keys, mergesAutomatically } from '../../../base/engine/keys.ts';
 import type { KeyName } from '../../../contract/index.ts';
-import { groupBy } from '../../../shared/group-by.ts';
 import { isSameKey, keyId } from '../../../shared/same-key.ts';
 import { HOPS_MAX, loadLineage, moveContextParts, type KeyHistory } from '../record/lineage.ts';
 import { endedStays, locate } from '../lookup/locate.ts';
@@ -121,7 +120,7 @@ export async function replacedAt(
   if (held.length === 0 && !withLast) held.push(...lastOrigins(key));
   const versions = key.history.versions.filter((one) => isLive(one) && !key.strays.has(one));
   const replaced: Replaced[] = [];
-  for (const [origin, own] of groupBy(versions, ({ past }) => originsAt(key, past)[0])) {
+  for (const [origin, own] of Map.groupBy(versions, ({ past }) => originsAt(key, past)[0])) {
     const [last] = own;
     if (origin === undefined || last === undefined || held.includes(origin)) continue;
     held.push(...originsAt(key, last.past));
@@ -313,7 +312,7 @@ function relatedTo({ key, context, versions }: Stay): readonly ReadSibling[] {
     return lineage.arrivalsOf(one.past).length > 0 || deletionsOf(context, stay) > deletionsOf(one.past, stay);
   };
   const restored = key.isFollowed ? [...history.siblings, ...history.versions].filter(isRestored) : [];
-  const byStay = groupBy([...versions, ...restored], ({ past }) => staysOf(lineage, past).join());
+  const byStay = Map.groupBy([...versions, ...restored], ({ past }) => staysOf(lineage, past).join());
   return [...byStay.values()].flatMap((group) => group.slice(0, 1));
 }
 

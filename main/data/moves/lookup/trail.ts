@@ -5,7 +5,6 @@ import { type Keys, type KeysOptions, mergesAutomatically, openKeys } from '../.
 import type { KeyEngine } from '../../../base/engine/steps.ts';
 import { hasSameValue } from '../../../base/formats/values.ts';
 import type { KeyName, ReadResult } from '../../../contract/index.ts';
-import { groupBy } from '../../../shared/group-by.ts';
 import { homeAfter, HOPS_MAX, loadLineage, moveContextParts, readKeyHistory } from '../record/lineage.ts';
 import type { KeyHistory, Lineage } from '../record/lineage.ts';
 import { covering, dotOf, isDeparture, isLive } from '../../../base/formats/versions.ts';
@@ -138,7 +137,7 @@ export async function loadHistoryTrail(
 /** The arrival of each record that a move has brought to the key. Of a record's rival moves, the highest rank counts. */
 function lastArrivalsOf(name: KeyName, lineage: Lineage, context: CausalContext): Arrival[] {
   const moved = lineage.arrivalsOf(context).filter((arrival) => !isBirth(arrival));
-  const byOrigin = groupBy(moved, (arrival) => originsOf(name, context, [stayOf(arrival)])[0]);
+  const byOrigin = Map.groupBy(moved, (arrival) => originsOf(name, context, [stayOf(arrival)])[0]);
   return [...byOrigin.values()].flatMap((rivals) => rivals.slice(0, 1));
 }
 

@@ -13,7 +13,6 @@ import { hasMovementsOf } from '../../../base/formats/movements.ts';
 import { contextOf, covering, dotOf, HASH_CHARS, hashOfParts } from '../../../base/formats/versions.ts';
 import { ApiError } from '../../../contract/api-error.ts';
 import type { ColumnSpec, DisputedFields, FieldPatch, ReadResult } from '../../../contract/index.ts';
-import { groupBy } from '../../../shared/group-by.ts';
 import { rebaseCell } from '../../../shared/merge/cell-values.ts';
 import { isSameJson } from '../../../shared/merge/disputed-fields.ts';
 import { type Json, parseLossless } from '../../../shared/merge/json-value.ts';
@@ -209,7 +208,7 @@ function amendmentsOf(
   const before = parseRecord(textOf(base))?.fields;
   const hasChanged = (text: string): boolean =>
     fields.some((field) => !isSameJson(parseRecord(text)?.fields.get(field), before?.get(field)));
-  const byDot = groupBy(stored.siblings, ({ dot }) => dot);
+  const byDot = Map.groupBy(stored.siblings, ({ dot }) => dot);
   // After an interruption, a sibling's own change of the field would look like a rival of the amendment.
   return oldestFirst(sides)
     .toSorted((a, b) => Number(hasChanged(b.text)) - Number(hasChanged(a.text)))

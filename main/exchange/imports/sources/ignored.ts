@@ -6,7 +6,6 @@ import { parseGitIgnore, type Patterns } from '../../../base/disk/git-ignore.ts'
 import { IGNORE_FILE, parseIgnoreFile, type IgnoreFile } from '../../../base/disk/ignore-file.ts';
 import { evictedPathOf } from '../../../base/disk/program-files.ts';
 import { ApiError } from '../../../contract/api-error.ts';
-import { groupBy } from '../../../shared/group-by.ts';
 import { isLitter } from '../../../shared/litter.ts';
 import { t } from '../../../shared/messages/ignore.ts';
 import { MANIFEST_NAME } from '../../exports/manifest.ts';
@@ -36,7 +35,7 @@ export async function withoutIgnored(entries: readonly Entry[], onProgress: () =
 
   async function filter(inside: readonly Entry[], outer: Folder): Promise<void> {
     const { prefix } = outer;
-    const byPath = groupBy(inside, (entry) => {
+    const byPath = Map.groupBy(inside, (entry) => {
       const end = entry.path.indexOf('/', prefix.length);
       return end < 0 ? pathOf(entry) : entry.path.slice(0, end + 1);
     });

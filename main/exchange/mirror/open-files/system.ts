@@ -3,7 +3,6 @@ import { lstat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { unless } from '../../../base/disk/local-file.ts';
 import { within, type Clock } from '../../../base/runtime/clock.ts';
-import { groupBy } from '../../../shared/group-by.ts';
 import type { OpenFiles } from '../ports.ts';
 import { readLsofDescriptors, readProcDescriptors, type Descriptor } from './descriptors.ts';
 import { isOpenOnWindows } from './exclusive-open.ts';
@@ -29,7 +28,7 @@ export async function listOpenFiles(
 }
 
 async function query(root: string, names: ReadonlySet<string>, signal: AbortSignal): Promise<OpenFiles> {
-  const byInode = groupBy(await readDescriptors(names, signal), ({ dev, ino }) => `${dev} ${ino}`);
+  const byInode = Map.groupBy(await readDescriptors(names, signal), ({ dev, ino }) => `${dev} ${ino}`);
   const statOf = (path: string) => lstat(join(root, path), { bigint: true }).catch(unless('ENOENT', 'ENOTDIR'));
   return {
     async accessTo(path) {

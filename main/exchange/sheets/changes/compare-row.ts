@@ -19,7 +19,6 @@
  * If the earlier imports are not all known, only a field that was never filled is written.
  */
 import type { Cell } from '../../../shared/fields/cell.ts';
-import { groupBy } from '../../../shared/group-by.ts';
 import { type Period, reversedByMerge } from '../../../shared/merge/periods.ts';
 import type { Hashes } from '../../import-bases/bases.ts';
 import type { FieldHashes } from '../../import-bases/field-hashes.ts';
@@ -107,7 +106,7 @@ function compareWithBase(
     const mayBeImported = matches.length > 0 || (isUnverified && !unfilled.includes(column));
     return mayBeImported || isChanged || exported.mayBeMisread(column, cell) ? 'conflicts' : 'written';
   };
-  const results = groupBy(differing, resultOf);
+  const results = Map.groupBy(differing, resultOf);
   const columnsOf = (result: keyof Comparison | 'written'): readonly Column[] => results.get(result) ?? [];
   return {
     outdated: columnsOf('outdated'),

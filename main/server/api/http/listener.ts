@@ -4,7 +4,7 @@ import type { Duplex } from 'node:stream';
 import type { Socket } from 'node:net';
 import { ApiError } from '../../../contract/api-error.ts';
 import type { Certificate } from '../tls/certificate.ts';
-import { createServer, loadHttps, ONLY_WEBSOCKET_UPGRADES } from './node-http.ts';
+import { createServer, loadHttps } from './node-http.ts';
 import { sendError } from './exchange.ts';
 
 export interface Listener {
@@ -49,7 +49,8 @@ export async function openListener(init: ListenerInit): Promise<Listener> {
   const options: ServerOptions = {
     maxHeaderSize: init.headerBytesMax,
     headersTimeout: HEADERS_TIMEOUT_MS,
-    ...ONLY_WEBSOCKET_UPGRADES,
+    // Java's client offers HTTP/2 with its first request, which must be served normally.
+    shouldUpgradeCallback: ({ headers }) => headers.upgrade?.toLowerCase() === 'websocket',
   };
   const server = init.certificate === undefined ? createServer(options) : createTlsServer(options, init.certificate);
   server.maxConnections = init.connectionsMax;

@@ -3,7 +3,6 @@
  *
  *   ☐ Tea │ ☐ Rice │ ☑ Milk      →   ☑ Rice · ☑ Milk · ☑ Tea (the original)
  */
-import { groupBy } from '../../../../main/shared/group-by.ts';
 import { ABSENT, cellKey, decide, joinedOf, sameCell } from '../../../../main/shared/merge/decision.ts';
 import type { Cell, Decision } from '../../../../main/shared/merge/decision.ts';
 import { buildJson, decisionsIn, type Tree } from '../../../../main/shared/merge/json-merge.ts';
@@ -21,7 +20,7 @@ export function itemSides(item: Tree, { base, cells }: Decision): Pick<Checklist
   const itemOf = (column: number): Cell => itemWith((one) => one.cells[column]);
   const original = itemWith((one) => one.base);
   const living = [...cells.keys()].filter((column) => cells[column]?.is === 'value');
-  const groups = groupBy(living, (column) => cellKey(itemOf(column)));
+  const groups = Map.groupBy(living, (column) => cellKey(itemOf(column)));
   const changed = [...groups.values()]
     .map((columns) => ({ columns, cell: itemOf(Math.min(...columns)), isOriginal: false }))
     .filter(({ cell }) => !sameCell(cell, original))

@@ -1,6 +1,5 @@
 <script lang="ts">
   /** Previews a bulk merge: the skipped conflicts by reason, then the results by table or folder. */
-  import { groupBy } from '../../../../main/shared/group-by.ts';
   import { visibleFolder } from '../../../client/folder-names.ts';
   import { formatNames } from '../../../client/format-names.ts';
   import type { BulkMerge } from './bulk-merge.svelte.ts';
@@ -26,14 +25,14 @@
 {#if bulk.skipped.length > 0}
   <div class="skipped small-print" data-testid="safe-skipped">
     <strong>{t('skippedCount', { count: bulk.skipped.length })}</strong>
-    {#each groupBy(bulk.skipped, ({ reason }) => reason) as [reason, skipped] (reason)}
+    {#each Map.groupBy(bulk.skipped, ({ reason }) => reason) as [reason, skipped] (reason)}
       {const titles = $derived(skipped.map(({ row }) => queue.titleOf(row)))}
       <p>{t('skipReason', { reason, name: bulk.person ?? '' })}: {formatNames(titles, NAMES_MAX)}</p>
     {/each}
   </div>
 {/if}
 {#if deletions > 0}<p class="deletions">{t('deletionCount', { count: deletions })}</p>{/if}
-{#each groupBy(bulk.planned, ({ row }) => row.bucket) as [bucket, merges] (bucket)}
+{#each Map.groupBy(bulk.planned, ({ row }) => row.bucket) as [bucket, merges] (bucket)}
   <div>
     <h3 class="small-print truncate">{visibleFolder(bucket)}</h3>
     <ul>

@@ -1,6 +1,5 @@
 /** The lines of the conflict list, with the keyboard's cursor and the selection. */
 import type { ConflictRow } from '../../../../main/contract/index.ts';
-import { groupBy } from '../../../../main/shared/group-by.ts';
 import { keyId } from '../../../../main/shared/same-key.ts';
 
 /** A conflict, or the heading of a table or folder. */
@@ -23,7 +22,7 @@ export class ConflictLines {
   #cursor = $state.raw({ id: '', index: 1 });
 
   readonly all: readonly Line[] = $derived.by(() =>
-    [...groupBy(this.#queue.rows, ({ bucket }) => bucket)].flatMap(([bucket, rows]) => [
+    [...Map.groupBy(this.#queue.rows, ({ bucket }) => bucket)].flatMap(([bucket, rows]) => [
       { id: bucket, bucket, rows },
       ...(this.isCollapsed(bucket) ? [] : rows.map((row) => ({ id: keyId(row), bucket, row, rows: [row] }))),
     ]),

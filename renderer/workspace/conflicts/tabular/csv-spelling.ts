@@ -2,7 +2,6 @@
  * The spellings of a CSV file: its separator, and how it writes values that all versions agree on. Versions that do not
  * contradict each other share a spelling, and one decision chooses the spelling of the result.
  */
-import { groupBy } from '../../../../main/shared/group-by.ts';
 import { cellOf, decide, DELETED_CELL, type Cell } from '../../../../main/shared/merge/decision.ts';
 import { inNotation, isSameNotation } from './cell-notation.ts';
 import { cellSource, writtenCell, type WrittenCell } from './csv-file.ts';
@@ -84,7 +83,7 @@ export function comparedAsWritten(slots: Slots): ReadonlyMap<MeantRow, MeantRow>
 function respelledApart(slots: Slots): ReadonlySet<MeantRow> {
   const versions = (slots[0]?.rows ?? []).map((_, version) => [...allRespellings(slots, version, BASE)]);
   if (versions.filter(({ length }) => length > 0).length < 2) return new Set();
-  const bySlot = groupBy(versions.flat(), ({ slot }) => slot);
+  const bySlot = Map.groupBy(versions.flat(), ({ slot }) => slot);
   const isOwn = ({ slot, row, column }: Respelling): boolean => {
     const [from, to] = [slot.base, row].map((one) => one?.dialect.columns[column ?? -1]);
     const isShared = bySlot.get(slot)?.some((other) => other.row !== row && other.column === column) === true;

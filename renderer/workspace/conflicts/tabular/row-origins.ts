@@ -1,5 +1,4 @@
 /** Estimates which row of the base each row of a version came from. The rows have no ids. */
-import { groupBy } from '../../../../main/shared/group-by.ts';
 import { hunks } from '../../../../main/shared/merge/text-diff.ts';
 
 export interface Row {
@@ -59,7 +58,7 @@ function keysOf(rows: readonly Row[], others: readonly Row[]): readonly string[]
 
 /** The pairs of similar rows, best first. */
 function rankedPairs(before: readonly ChangedRow[], after: readonly ChangedRow[]) {
-  const byClue = groupBy(
+  const byClue = Map.groupBy(
     before.flatMap((old) => cluesOf(old).map((clue) => ({ clue, old }))),
     ({ clue }) => clue,
   );

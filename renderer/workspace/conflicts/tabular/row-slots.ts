@@ -11,7 +11,6 @@
  * Slots that may be about one row form a group: both ends of a move, rows replaced beyond recognition, and rows that
  * several versions add under one name. A group is a dispute if versions change it differently.
  */
-import { groupBy } from '../../../../main/shared/group-by.ts';
 import type { Why } from '../../../../main/shared/merge/decision.ts';
 import { withOtherNumbers } from '../../../../main/shared/merge/merge-law.ts';
 import { hunks } from '../../../../main/shared/merge/text-diff.ts';
@@ -127,7 +126,7 @@ class Grid<R extends Row> {
     const runs = [...(this.#runs?.values() ?? [])].flat();
     const inserted = runs.flatMap(({ version, rows }) => rows.map(({ content }) => ({ version, content })));
     const shared = new Set(
-      [...groupBy(inserted, ({ content }) => content)].flatMap(([content, all]) =>
+      [...Map.groupBy(inserted, ({ content }) => content)].flatMap(([content, all]) =>
         all.some(({ version }) => version !== all[0]?.version) ? content : [],
       ),
     );
@@ -202,7 +201,7 @@ function namesakesIn<R extends Row>(slots: readonly Slot<R>[]): readonly (readon
   const named = slots.flatMap(({ base, rows }) =>
     rows.flatMap((row, version) => (row === undefined || ['', base?.name].includes(row.name) ? [] : { row, version })),
   );
-  return [...groupBy(named, ({ row }) => row.name).values()]
+  return [...Map.groupBy(named, ({ row }) => row.name).values()]
     .filter((all) => new Set(all.map(({ version }) => version)).size > 1)
     .map((all) => all.map(({ row }) => row));
 }
@@ -220,7 +219,7 @@ function groupsOf<R extends Row>(
     for (const row of others.flat()) largest.push(row);
     for (const row of [...rows, ...others.flat()]) groups.set(row, largest);
   }
-  return groupBy(changed, (slot) => groups.get(rowsIn(slot)[0])).values();
+  return Map.groupBy(changed, (slot) => groups.get(rowsIn(slot)[0])).values();
 }
 
 function disputeIn(group: readonly Slot<Row>[]): Why | undefined {

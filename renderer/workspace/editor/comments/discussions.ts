@@ -1,6 +1,5 @@
 /** Groups a record's comments into threads. */
 import type { QuoteContext, Resolver, ThreadComment } from '../../../../main/contract/index.ts';
-import { groupBy } from '../../../../main/shared/group-by.ts';
 import type { Quote } from '../../../content/comments/quoted-passages.ts';
 
 export interface Discussion {
@@ -30,7 +29,7 @@ export function discussionsOf(
   listed: Iterable<string> = [],
 ): readonly Discussion[] {
   const deleted = edited === undefined || comments.some(({ id }) => id === edited.id) ? undefined : edited;
-  const threads = groupBy(
+  const threads = Map.groupBy(
     deleted === undefined ? comments : [...comments, deleted],
     ({ id, replyTo }) => replyTo ?? id,
   );
