@@ -52,8 +52,7 @@ export function withLimits(pagePath: string, read: (path: string) => string): st
   const files = new Map<string, ts.SourceFile>();
   return read(pagePath).replaceAll(LIMIT_LINK, (_, target: string, names: string) => {
     const path = posix.join(posix.dirname(pagePath), target);
-    const file = files.get(path) ?? ts.createSourceFile(path, read(path), ts.ScriptTarget.Latest);
-    files.set(path, file);
+    const file = files.getOrInsertComputed(path, () => ts.createSourceFile(path, read(path), ts.ScriptTarget.Latest));
     const texts = [...new Set(names.split(', ').map((name) => format(name, valueOf(name, file))))];
     if (texts.length > 1) throw new Error(`${pagePath} gives one number for ${names}, which are ${texts.join(', ')}.`);
     return `[${texts.join()}](${target} "${names}")`;

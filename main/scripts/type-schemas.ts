@@ -70,7 +70,7 @@ export class TypeSchemas {
     };
     // The compiler flattens `Named | null`, so a named union is recognized by its members.
     const values = members.filter(({ flags }) => !(flags & TypeFlags.Null));
-    const named = this.#names.has(union) ? undefined : [...this.#names.keys()].find((one) => isUnionOf(one, values));
+    const named = this.#names.has(union) ? undefined : this.#names.keys().find((one) => isUnionOf(one, values));
     if (named !== undefined) take(values, this.schemaOf(named));
     const booleans = members.filter(({ flags }) => flags & TypeFlags.BooleanLiteral);
     if (booleans.length === 2) take(booleans, { type: 'boolean' });

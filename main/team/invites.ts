@@ -72,12 +72,12 @@ export class Invites {
   issue(expiresInMs: number, madeFor: MemberId | null = null, access?: Access): Promise<NewInvite> {
     return this.#changes.run(async () => {
       await this.#dropExpired();
-      const inviteId = toHex(randomBytes(INVITE_ID_BYTES));
+      const inviteId = randomBytes(INVITE_ID_BYTES).toHex();
       const secret = new Uint8Array(randomBytes(INVITE_SECRET_BYTES));
       const madeAt = this.#clock.wallMs();
       const expiresAt = madeAt + expiresInMs;
       await this.#rows.put(inviteId, {
-        secret: toHex(secret),
+        secret: secret.toHex(),
         madeAt,
         expiresAt,
         madeFor,
@@ -187,9 +187,5 @@ export class Invites {
 }
 
 function isHeldBy(row: Row, joiner: MemberId, proofCheck: (secret: Uint8Array) => boolean): boolean {
-  return (row.madeFor ?? joiner) === joiner && proofCheck(new Uint8Array(Buffer.from(row.secret, 'hex')));
-}
-
-function toHex(bytes: Uint8Array): string {
-  return Buffer.from(bytes).toString('hex');
+  return (row.madeFor ?? joiner) === joiner && proofCheck(Uint8Array.fromHex(row.secret));
 }

@@ -32,11 +32,11 @@ export function encodeCredentials({
   statements,
 }: StoredCredentials): Uint8Array {
   const form: v.InferOutput<typeof credentialsSchema> = {
-    team: toText(encodeTeam(team)),
+    team: encodeTeam(team).toBase64(),
     firstStatus: firstStatus === 'up' ? 'up' : 'joining',
-    admission: { by: admission.by, at: admission.at, signature: toText(admission.signature) },
-    introduced: toText(encodeRecords(introduced)),
-    ...(statements !== undefined && statements.length > 0 && { statements: toText(statements) }),
+    admission: { by: admission.by, at: admission.at, signature: admission.signature.toBase64() },
+    introduced: encodeRecords(introduced).toBase64(),
+    ...(statements !== undefined && statements.length > 0 && { statements: statements.toBase64() }),
   };
   return Buffer.from(JSON.stringify(form));
 }
@@ -73,10 +73,6 @@ export function admitJoiner(
   const known = introduced.find(({ member, status }) => member === joiner && status !== 'removed');
   const admission = known?.admission ?? admitMember(team, signer, joiner, wallMs);
   return encodeCredentials({ team, admission, firstStatus: 'joining', introduced, statements });
-}
-
-function toText(bytes: Uint8Array): string {
-  return Buffer.from(bytes).toString('base64');
 }
 
 function toBytes(text: string): Uint8Array {

@@ -59,13 +59,11 @@ export function unlessFolder(path: string): (error: unknown) => Promise<undefine
 /** Makes the names in a folder durable. Windows and some network drives cannot sync a folder. */
 export async function syncFolder(path: string): Promise<void> {
   if (process.platform === 'win32') return;
-  const folder = await open(path, 'r');
+  await using folder = await open(path, 'r');
   try {
     await folder.sync();
   } catch (error) {
     if (!['EINVAL', 'ENOTSUP'].includes(codeOf(error))) throw error;
-  } finally {
-    await folder.close();
   }
 }
 

@@ -79,14 +79,10 @@ export async function hashOfFile(path: string, signal?: AbortSignal): Promise<st
 
 /** Whether the file is a zip archive without its end record. Office documents are zip archives. */
 export async function isTruncatedZip(path: string, size: number): Promise<boolean> {
-  const file = await open(path);
+  await using file = await open(path);
   const read = async (length: number, position: number): Promise<Buffer> =>
     (await file.read(Buffer.alloc(length), 0, length, position)).buffer;
-  try {
-    if (!(await read(ZIP_START.length, 0)).equals(ZIP_START)) return false;
-    const length = Math.min(size, ZIP_END_BYTES_MAX);
-    return !(await read(length, size - length)).includes(ZIP_END);
-  } finally {
-    await file.close();
-  }
+  if (!(await read(ZIP_START.length, 0)).equals(ZIP_START)) return false;
+  const length = Math.min(size, ZIP_END_BYTES_MAX);
+  return !(await read(length, size - length)).includes(ZIP_END);
 }

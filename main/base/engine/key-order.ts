@@ -84,9 +84,7 @@ export class KeyOrder {
   }
 
   #queueOf(name: KeyName): Queue {
-    const queue = this.#queues.get(keyId(name)) ?? { last: Promise.resolve(), lapses: 0 };
-    this.#queues.set(keyId(name), queue);
-    return queue;
+    return this.#queues.getOrInsertComputed(keyId(name), () => ({ last: Promise.resolve(), lapses: 0 }));
   }
 }
 

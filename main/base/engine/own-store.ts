@@ -43,7 +43,7 @@ export class OwnStore {
   async storedAt(bucket: string, { key, hash }: IndexEntry): Promise<number | undefined> {
     const { store, partitions, engine } = this.#init;
     const { resolution } = engine.bucketSettings(bucket);
-    const id = resolution + Buffer.from(hash).toString('base64');
+    const id = resolution + hash.toBase64();
     if (this.#times.has(id)) return this.#times.get(id);
     const ref = keyRef(bucket, key, partitions);
     const bytes = await store.read(ref).catch(() => undefined);

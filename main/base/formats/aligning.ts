@@ -42,8 +42,9 @@ export function alignerFor(others: readonly Counted<Content>[]): <V extends Cont
   return (one) => {
     const same = () => others.filter((other) => isSameRecord(one, other));
     const id = one.origins.join();
-    const record = records.get(id) ?? { movements: unionOf(same().map(({ movements }) => movements)) };
-    records.set(id, record);
+    const record = records.getOrInsertComputed(id, () => ({
+      movements: unionOf(same().map(({ movements }) => movements)),
+    }));
     const missing = difference(record.movements, one.movements);
     const text = missing.upper.size === 0 ? undefined : utf8TextOf(one.version);
     if (text === undefined) return one;

@@ -119,7 +119,7 @@ export function lastChangeOf(version: ReadSibling): string {
 }
 
 export function hasMark(context: CausalContext, { upper }: CausalContext): boolean {
-  return [...upper.keys()].every((actor) => context.upper.has(actor));
+  return upper.keys().every((actor) => context.upper.has(actor));
 }
 
 /** Whether `copy` carries the author and time of the last change of `source`, as a move's copy does. */

@@ -314,17 +314,13 @@ async function* convertedLog(
   path: string,
   convert: (line: Buffer) => string,
 ): AsyncGenerator<Buffer, void> {
-  const file = await open(path);
+  await using file = await open(path);
   let size = 0;
-  try {
-    for await (const { bytes } of logLines(frames, file)) {
-      const line = convert(bytes);
-      const stored = Buffer.from(`\n${frames ? frames.encryptLine(size + 1, Buffer.from(line)) : line}`);
-      size += stored.length;
-      yield stored;
-    }
-  } finally {
-    await file.close();
+  for await (const { bytes } of logLines(frames, file)) {
+    const line = convert(bytes);
+    const stored = Buffer.from(`\n${frames ? frames.encryptLine(size + 1, Buffer.from(line)) : line}`);
+    size += stored.length;
+    yield stored;
   }
 }
 
@@ -338,9 +334,7 @@ async function* plainChunks(file: FileHandle, range?: Range): AsyncGenerator<Buf
 }
 
 async function joined(chunks: AsyncIterable<Buffer>): Promise<Buffer> {
-  const all: Buffer[] = [];
-  for await (const chunk of chunks) all.push(chunk);
-  return Buffer.concat(all);
+  return Buffer.concat(await Array.fromAsync(chunks));
 }
 
 async function withFile<T>(path: string, flags: string, use: (file: FileHandle) => Promise<T>): Promise<T> {

@@ -44,7 +44,7 @@ async function withoutGaps(call: Invocation, { puts, deletes, gets }: BatchResul
     const refusal = byMarks.get(marks);
     checked.push(refusal === undefined ? item : { key: item.key, status: 503, ...refusal });
   }
-  const refusal = [...byMarks.values()].find((one) => one !== undefined);
+  const refusal = byMarks.values().find((one) => one !== undefined);
   const hasWrites = puts.length + deletes.length > 0;
   if (refusal !== undefined) call.warn(refusal.message + (hasWrites ? " Don't repeat the writes that succeeded." : ''));
   else await warnOfGap(call, 'some values', gets.find(({ maybeStale }) => maybeStale) ?? {});

@@ -72,7 +72,7 @@ export class Feed {
     const buckets = selected === undefined ? (grant?.buckets ?? this.#allBuckets()) : [selected];
     // Buckets with the same `n` have the same owners.
     const byCopies = new Map(buckets.map((name) => [engine.bucketSettings(name).n, name]));
-    return [...byCopies.values()].find((name) => !ownership.ownsAll(name));
+    return byCopies.values().find((name) => !ownership.ownsAll(name));
   }
 
   #allBuckets(): readonly string[] {

@@ -108,7 +108,7 @@ function valuesIn(registers: Registers): readonly Register[] {
 /** Whether a stored schema has a column or a view. */
 export function declaresAnything(value: Uint8Array | undefined): boolean {
   const registers = parseRegisters(new TextDecoder().decode(value));
-  return typeof registers === 'object' && [...registers.values()].some(({ path }) => isDeclared(registers, path));
+  return typeof registers === 'object' && registers.values().some(({ path }) => isDeclared(registers, path));
 }
 
 function isDeclared(registers: Registers, path: Register['path']): boolean {

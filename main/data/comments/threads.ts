@@ -33,8 +33,7 @@ export async function readThreads(engine: KeyEngine, records: readonly string[])
   const byId = new Map<string, StoredComment[]>();
   for await (const { key, found } of readKeysInGroups(keys, (listed) => readKey(batched, listed))) {
     const { record, id } = parseThreadKey(key) ?? {};
-    if (record !== undefined && id !== undefined)
-      byId.set(id, [...(byId.get(id) ?? []), { name: { record, id }, read: found }]);
+    if (record !== undefined && id !== undefined) byId.getOrInsert(id, []).push({ name: { record, id }, read: found });
   }
   return new Threads(byId);
 }

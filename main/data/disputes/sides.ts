@@ -284,8 +284,8 @@ function withValues(version: ReadSibling, values: ReadonlyMap<string, string | u
 const parsed = new WeakMap<ReadSibling, ReadonlyMap<string, string>>();
 
 function fieldsOf(version: ReadSibling): ReadonlyMap<string, string> {
-  const fields =
-    parsed.get(version) ?? new Map(fieldsOfText(utf8TextOf(version) ?? '')?.map((one) => [one.name, one.written]));
-  parsed.set(version, fields);
-  return fields;
+  return parsed.getOrInsertComputed(
+    version,
+    () => new Map(fieldsOfText(utf8TextOf(version) ?? '')?.map((one) => [one.name, one.written])),
+  );
 }

@@ -113,7 +113,7 @@ export class Collector {
     ids: ReadonlySet<string>,
   ): Promise<{ readonly found: ReadonlyMap<string, readonly KeyName[]>; readonly isWhole: boolean }> {
     const { engine } = this.#init;
-    const found = new Map<string, readonly KeyName[]>();
+    const found = new Map<string, KeyName[]>();
     let isWhole = true;
     if (ids.size === 0) return { found, isWhole };
     const onAway = ({ partial, isMaybeStale }: Pick<ListOutcome, 'partial' | 'isMaybeStale'>): void => {
@@ -134,7 +134,7 @@ export class Collector {
       };
       const walk = { bucket, withDeleted: false, acceptsStale: true, requiresAllOwners: false, onAway, only, read };
       for await (const { key, found: files } of everyKey(engine, walk)) {
-        for (const id of files) if (ids.has(id)) found.set(id, [...(found.get(id) ?? []), { bucket, key }]);
+        for (const id of files) if (ids.has(id)) found.getOrInsert(id, []).push({ bucket, key });
       }
     }
     return { found, isWhole };

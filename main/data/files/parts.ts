@@ -4,13 +4,7 @@
  * The bucket is last-write-wins, so parts are written and deleted without being read first.
  */
 import { createHash, randomUUID } from 'node:crypto';
-import {
-  type ExportOutcome,
-  type IndexEntry,
-  type ListOutcome,
-  type Outcome,
-  PARTS_BUCKET,
-} from '../../../p2p/index.ts';
+import { type ExportOutcome, type IndexEntry, type Outcome, PARTS_BUCKET } from '../../../p2p/index.ts';
 import { listPages } from '../../base/engine/every-key.ts';
 import { expect, unreachableFacts } from '../../base/engine/outcomes.ts';
 import { ApiError } from '../../contract/api-error.ts';
@@ -232,8 +226,7 @@ export class Parts {
     prefix: string,
     how: { readonly partition?: number; readonly withDeleted?: boolean } = {},
   ): Promise<Listing> {
-    const pages: ListOutcome[] = [];
-    for await (const page of listPages(this.#engine, { bucket: PARTS_BUCKET, prefix, ...how })) pages.push(page);
+    const pages = await Array.fromAsync(listPages(this.#engine, { bucket: PARTS_BUCKET, prefix, ...how }));
     const isWhole = pages.every(({ partial, isMaybeStale }) => partial.length === 0 && isMaybeStale !== true);
     return { entries: pages.flatMap(({ entries }) => entries), isWhole };
   }

@@ -134,11 +134,10 @@ export class ImportedFiles {
 
   #openImportedChunks(id: string): ImportedChunks {
     const fallback = this.#init.fallback && (() => this.#noted(id));
-    const chunks =
-      this.#chunked.get(id) ??
-      new ImportedChunks(id, { engine: this.#engine, parts: this.#parts, generation: newGeneration(), fallback });
-    this.#chunked.set(id, chunks);
-    return chunks;
+    return this.#chunked.getOrInsertComputed(
+      id,
+      () => new ImportedChunks(id, { engine: this.#engine, parts: this.#parts, generation: newGeneration(), fallback }),
+    );
   }
 
   async #noted(id: string): Promise<void> {

@@ -52,8 +52,9 @@ export class UnreplicatedFiles {
   /** Call this before each local-only part write. Disk errors are ignored here, because that write reports them. */
   async note(id: string): Promise<void> {
     this.#growing.add(id);
-    const noting = this.#noted.get(id) ?? this.#rows.put(id, true).catch(() => void this.#noted.delete(id));
-    this.#noted.set(id, noting);
+    const noting = this.#noted.getOrInsertComputed(id, () =>
+      this.#rows.put(id, true).catch(() => void this.#noted.delete(id)),
+    );
     await noting;
   }
 

@@ -207,18 +207,17 @@ export class Routes {
   /** The route of an entry's folder, or of one of its subfolders. */
   #routeOf(entry: Entry, folder: KeyName): Route {
     const id = `${entry.id} ${folder.key}`;
-    const route =
-      this.#folders.get(id) ??
-      this.#follow({ to: folder, marks: this.#marksOf(entry.seen, entry.undoes), rules: [] }, () => true);
-    this.#folders.set(id, route);
-    return route;
+    return this.#folders.getOrInsertComputed(id, () =>
+      this.#follow({ to: folder, marks: this.#marksOf(entry.seen, entry.undoes), rules: [] }, () => true),
+    );
   }
 
   #namedBy(marks: Marks): Routes {
     const id = Object.keys(marks).toSorted().join();
-    const routes = this.#earlier.get(id) ?? new Routes(this.entries.filter(({ job }) => this.names(marks, job)));
-    this.#earlier.set(id, routes);
-    return routes;
+    return this.#earlier.getOrInsertComputed(
+      id,
+      () => new Routes(this.entries.filter(({ job }) => this.names(marks, job))),
+    );
   }
 
   #correctionsOf(loser: Entry): readonly Rule[] {

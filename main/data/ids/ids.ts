@@ -46,9 +46,9 @@ export class Ids {
   /** Returns the key's id, and issues it if it is missing. `null` if the key has no value, or none can be issued. */
   findOrIssueId(name: KeyName): Promise<string | null> {
     const slot = hashOfKey(name);
-    const id = this.#running.get(slot) ?? findOrIssueId(this.#issuer, name).finally(() => this.#running.delete(slot));
-    this.#running.set(slot, id);
-    return id;
+    return this.#running.getOrInsertComputed(slot, () =>
+      findOrIssueId(this.#issuer, name).finally(() => this.#running.delete(slot)),
+    );
   }
 
   /**
@@ -149,8 +149,7 @@ export async function resolveTargets(engine: KeyEngine, texts: readonly string[]
 
 /** Yields every id with its record's key. It skips records that are deleted, or on offline devices. */
 export async function* everyId(engine: KeyEngine): AsyncGenerator<{ id: string; name: KeyName }, void> {
-  const all: string[] = [];
-  for await (const id of new Registry(engine).all()) all.push(id);
+  const all = await Array.fromAsync(new Registry(engine).all());
   const ids = new Ids(engine);
   const resolve = async (id: string) => {
     const name = await ids.resolve(id).catch((error: unknown) => {

@@ -94,10 +94,8 @@ export class Registry {
     if (!(await this.pinnedTo(origin)).includes(id)) await this.#put(`${PIN}${origin}/${id}`, '', 'text/plain');
   }
 
-  async pinnedTo(origin: string): Promise<readonly string[]> {
-    const ids: string[] = [];
-    for await (const id of this.#idsUnder(`${PIN}${origin}/`)) ids.push(id);
-    return ids;
+  pinnedTo(origin: string): Promise<readonly string[]> {
+    return Array.fromAsync(this.#idsUnder(`${PIN}${origin}/`));
   }
 
   all(): AsyncGenerator<string, void> {

@@ -59,9 +59,7 @@ export function addresseesOf(
   for (const line of lines.filter((one) => one.includes('@')))
     for (const { name } of splitMentions(line.replaceAll(INLINE_CODE, ' '), names)) {
       if (name === undefined) continue;
-      const found = mentions.get(resolve(name)) ?? [];
-      found.push(line.trim());
-      mentions.set(resolve(name), found);
+      mentions.getOrInsert(resolve(name), []).push(line.trim());
     }
   return { cells, mentions };
 }

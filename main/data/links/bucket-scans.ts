@@ -49,8 +49,7 @@ export class BucketScans {
 
   scan(request: ScanRequest): Promise<ScanResult> {
     const id = JSON.stringify(request);
-    const turn = this.#turns.get(id) ?? { queue: new SerialQueue() };
-    this.#turns.set(id, turn);
+    const turn = this.#turns.getOrInsertComputed(id, () => ({ queue: new SerialQueue() }));
     return (turn.next ??= turn.queue.run(async () => {
       turn.next = undefined;
       return (await unlessUnreachable(this.#scan(request))) ?? 'unreachable';
@@ -88,7 +87,7 @@ export class BucketScans {
     const keys = await mapLimit(rows, UNSIZED_KEYS, async (row) => {
       const { key, hash, contentType } = row;
       if (!mayBeSource(row)) return { bucket, key, ...NO_LINKS, isFile: isFile(contentType) };
-      const id = Buffer.from(hash).toString('base64') + key;
+      const id = hash.toBase64() + key;
       const own = before?.get(id) ?? (await readLinks(key));
       if (!doubted.has(key)) found.set(id, own);
       return { bucket, key, ...own, isFile: isFile(contentType) && own === NO_LINKS };

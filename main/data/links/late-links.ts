@@ -323,7 +323,7 @@ class LateLinks {
 
   #watch(id: string, name: KeyName): void {
     const log = hashOfKey(name);
-    this.#watched.set(log, (this.#watched.get(log) ?? new Set()).add(id));
+    this.#watched.getOrInsert(log, new Set()).add(id);
   }
 
   /**

@@ -118,8 +118,7 @@ export function linkLinesOf(version: ReadSibling): string {
 
 function countOf(link: WrittenTarget, version: ReadSibling): number {
   if (version.value === undefined) return 0;
-  const found = occurrences.get(version.value) ?? new Occurrences(textOf(version));
-  occurrences.set(version.value, found);
+  const found = occurrences.getOrInsertComputed(version.value, () => new Occurrences(textOf(version)));
   return found.of(link).length;
 }
 

@@ -95,11 +95,7 @@ export class RingGraph {
       return unasked.length === 0 ? [] : [this.#fetchEntries(by, unasked, found)];
     };
     for (let round = 1; ; round += 1) {
-      const args = argsOf({
-        ...found.toKnown(),
-        partitioned,
-        uncovered: new Set([...this.#uncovered, ...this.#unindexed]),
-      });
+      const args = argsOf({ ...found.toKnown(), partitioned, uncovered: this.#uncovered.union(this.#unindexed) });
       const { result, titles, mentions } = await index.traceLookups(call, args);
       if (round === ROUNDS_MAX) for (const bucket of partitioned) this.markUncovered(bucket);
       const requests = round === ROUNDS_MAX ? [] : [...fetchNew('title', titles), ...fetchNew('mention', mentions)];

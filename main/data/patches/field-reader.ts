@@ -95,7 +95,7 @@ export class FieldReader {
 
   /** @throws ApiError `BAD_REQUEST` if `resolve` has found several meanings of a name or value. */
   refuseAmbiguous(): void {
-    const found = [...this.#warnings.values()].find(({ code }) => code === 'AMBIGUOUS');
+    const found = this.#warnings.values().find(({ code }) => code === 'AMBIGUOUS');
     if (found !== undefined) throw new ApiError('BAD_REQUEST', `${found.message} Nothing was written.`);
   }
 
@@ -172,8 +172,7 @@ export class FieldReader {
       if (target?.key === text && mayRead(target.bucket)) return current;
     }
     if (folder === undefined || !mayRead(folder)) return unlinked('this request cannot read the linked table');
-    const reading = this.#titles.get(folder) ?? readRowTitles(this.#table, folder);
-    this.#titles.set(folder, reading);
+    const reading = this.#titles.getOrInsertComputed(folder, () => readRowTitles(this.#table, folder));
     const { titles, isComplete } = await reading;
     const isKey = titles.titleOf(text) !== undefined;
     const keys = [...new Set([...(isKey ? [text] : []), ...titles.find(text)])];

@@ -23,9 +23,7 @@ export function groupPeople(used: readonly UsedDevice[], aliases: Aliases): read
   }));
   const people = new Map<string, { name: string; aliases: string[]; devices: PersonDevice[] }>();
   const personCalled = (name: string) => {
-    const person = people.get(personKey(name)) ?? { name, aliases: [], devices: [] };
-    people.set(personKey(name), person);
-    return person;
+    return people.getOrInsert(personKey(name), { name, aliases: [], devices: [] });
   };
   // Of several spellings, the first in code point order is shown: "Ada" rather than "ada".
   for (const name of devices.flatMap(({ person }) => person ?? []).sort()) personCalled(name);

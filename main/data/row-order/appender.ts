@@ -81,5 +81,5 @@ export class RowAppender {
 }
 
 function highestStamp(places: Places): number {
-  return [...places.values()].reduce((highest, { stamp }) => Math.max(highest, stamp), 0);
+  return places.values().reduce((highest, { stamp }) => Math.max(highest, stamp), 0);
 }

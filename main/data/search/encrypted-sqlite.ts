@@ -36,7 +36,7 @@ export class EncryptedSqlite {
 
   /** Whether a block of an open file has failed authentication. */
   get isDamaged(): boolean {
-    return [...this.#files.values()].some((file) => file.isDamaged);
+    return this.#files.values().some((file) => file.isDamaged);
   }
 
   connect(file: string): Database {

@@ -86,9 +86,7 @@ export function openIndex(file: string, connect = (): Database => new sqlite.Dat
   let database = filter.addTo(opened.database);
   const statements = new Map<string, Statement>();
   const prepare = (sql: string): Statement => {
-    const statement = statements.get(sql) ?? database.prepare(sql);
-    statements.set(sql, statement);
-    return statement;
+    return statements.getOrInsertComputed(sql, () => database.prepare(sql));
   };
   /** The error may be a full disk or a damaged page. The check at the next opening determines which. */
   const watched = <T>(work: () => T): T => {

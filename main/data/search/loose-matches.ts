@@ -57,7 +57,7 @@ export function* looseMatchesOf(query: LooseQuery, vocabulary: Terms): Generator
     ...(parts.length === 1 ? [] : close(word)),
     ...(slips.terms.get(word) ?? []),
   ];
-  const hasSlips = [...slips.terms.values()].some((terms) => terms.length > 0);
+  const hasSlips = slips.terms.values().some((terms) => terms.length > 0);
   yield { match: hasSlips ? expressionOf(query, far) : undefined, isCut: slips.isCut };
 }
 

@@ -45,13 +45,13 @@ export async function restoreSuperseded(
 ): Promise<number> {
   const { ports, records } = init;
   const now = await ports.read({ bucket: line.bucket, key: line.key });
-  const wanted = new Map<string, readonly Wanted[]>();
+  const wanted = new Map<string, Wanted[]>();
   for (const sibling of line.siblings.filter(isLive)) {
     const version = await records.identify(line, sibling, isForeign);
     const found = await records.find(version, now);
     if (found.state === 'unknown' && found.isArriving) throw stillArriving();
     const id = `${found.state === 'live'} ${keyId(nameOf({ version, found }))}`;
-    if (found.state !== 'departed') wanted.set(id, [...(wanted.get(id) ?? []), { version, found }]);
+    if (found.state !== 'departed') wanted.getOrInsert(id, []).push({ version, found });
   }
   let written = 0;
   for (const group of wanted.values()) {

@@ -390,8 +390,7 @@ class ImportRun {
   /** A folder created from a window is replicated to every device. Backups carry their own settings instead. */
   async #begin(bucket: string): Promise<void> {
     if (!this.#fallback || this.#dryRun) return;
-    const begun = this.#begun.get(bucket) ?? beginBucket(this.#engine, bucket);
-    this.#begun.set(bucket, begun);
+    const begun = this.#begun.getOrInsertComputed(bucket, () => beginBucket(this.#engine, bucket));
     // Let a later line retry.
     begun.catch(() => this.#begun.delete(bucket));
     await begun;

@@ -100,8 +100,7 @@ export class Layout implements LinkTargets {
 
   /** The path of the Markdown file with a row's body. Links to the row lead there. */
   bodyPathOf(bucket: string, row: PlacedKey): string {
-    const path = this.#bodies.get(row.path) ?? this.claim(`${row.path.replace(/\.json$/i, '')}.md`);
-    this.#bodies.set(row.path, path);
+    const path = this.#bodies.getOrInsertComputed(row.path, () => this.claim(`${row.path.replace(/\.json$/i, '')}.md`));
     this.link({ bucket, key: row.key }, path);
     return path;
   }

@@ -130,7 +130,7 @@ export class PlainExport {
     for (const keys of listed.values()) this.#counts.total += keys.length;
     for await (const { id, name } of this.#source.ids()) {
       this.#signal.throwIfAborted();
-      if (listed.has(name.bucket)) this.#ids.set(keyId(name), [...(this.#ids.get(keyId(name)) ?? []), id]);
+      if (listed.has(name.bucket)) this.#ids.getOrInsert(keyId(name), []).push(id);
     }
     // A move takes the columns away from the listed bucket, so they are read first.
     for (const bucket of listed.keys()) this.#schemas.set(bucket, await this.#source.schema(bucket));
@@ -152,7 +152,7 @@ export class PlainExport {
       this.#counts.total += 1;
       // A key is the first of those that it is a prefix of.
       for await (const first of this.#source.list(bucket, key)) {
-        if (first.key === key) listed.set(bucket, [...(listed.get(bucket) ?? []), first]);
+        if (first.key === key) listed.getOrInsert(bucket, []).push(first);
         break;
       }
     }
@@ -295,9 +295,7 @@ export class PlainExport {
     // A few JSON files among notes are attachments.
     const areRows = records.length === keys.length || records.some((key) => !/\.json$/i.test(key));
     if (columns.length === 0 && (records.length === 0 || !areRows)) return undefined;
-    const path = this.#tablePaths.get(placed) ?? layout.claim(`${root}${layout.nameOf(bucket)}.csv`);
-    this.#tablePaths.set(placed, path);
-    return path;
+    return this.#tablePaths.getOrInsertComputed(placed, () => layout.claim(`${root}${layout.nameOf(bucket)}.csv`));
   }
 
   async *#table(layout: Layout, placed: PlacedBucket, columns: TableSchema['columns']): Files {

@@ -405,9 +405,7 @@ export class ImportBases {
   }
 
   #loadCachedBases(bucket: string): Promise<BucketBases> {
-    const loading = this.#buckets.get(bucket) ?? this.#load(bucket);
-    this.#buckets.set(bucket, loading);
-    return loading;
+    return this.#buckets.getOrInsertComputed(bucket, () => this.#load(bucket));
   }
 
   async #load(bucket: string): Promise<BucketBases> {

@@ -39,9 +39,7 @@ export class ExportEdits {
 
   /** @param base Its `fields` are the written cells. */
   add(exportId: string, bucket: string, base: Base): void {
-    const unsaved = this.#unsaved.get(bucket) ?? [];
-    this.#unsaved.set(bucket, unsaved);
-    unsaved.push({ exportId, base });
+    this.#unsaved.getOrInsert(bucket, []).push({ exportId, base });
   }
 
   async save(job: string): Promise<void> {
@@ -54,9 +52,7 @@ export class ExportEdits {
   }
 
   #load(exportId: string): Promise<Loaded> {
-    const loading = this.#loaded.get(exportId) ?? this.#read(exportId);
-    this.#loaded.set(exportId, loading);
-    return loading;
+    return this.#loaded.getOrInsertComputed(exportId, () => this.#read(exportId));
   }
 
   async #read(exportId: string): Promise<Loaded> {

@@ -35,9 +35,7 @@ const RUNNING_MAX = 4;
 export async function startImports(jobs: Jobs, team: ImportTeam): Promise<Imports> {
   const imports = new WeakMap<Job<ImportState>, ImportJob>();
   const importOf = (job: Job<ImportState>, source?: ImportSource): ImportJob => {
-    const found = imports.get(job) ?? new ImportJob(team, job, source);
-    imports.set(job, found);
-    return found;
+    return imports.getOrInsertComputed(job, () => new ImportJob(team, job, source));
   };
   const runner = await jobs.open<ImportState>({
     name: 'import',

@@ -463,8 +463,7 @@ class Run {
   #place({ rowIndex: index }: ValueStep, entry: WriteEntry, context: string): void {
     if (index === undefined || this.#options.dryRun || resultOf(entry) !== 'added') return;
     const { bucket, key } = entry;
-    const appender = this.#appenders.get(bucket) ?? new RowAppender(this.#options.team, bucket);
-    this.#appenders.set(bucket, appender);
+    const appender = this.#appenders.getOrInsertComputed(bucket, () => new RowAppender(this.#options.team, bucket));
     appender.add({ key, context, index });
   }
 

@@ -47,8 +47,7 @@ export function findExtensions(lines: Hashes, longer: Hashes, wordsOf: WordsOf):
   const comparable = lines.filter((line) => wordsOf(line).length > 1);
   if (comparable.length === 0) return extensions;
   const byWord = new Map<string, Set<string>>();
-  for (const line of longer)
-    for (const word of wordsOf(line)) byWord.set(word, (byWord.get(word) ?? new Set<string>()).add(line));
+  for (const line of longer) for (const word of wordsOf(line)) byWord.getOrInsert(word, new Set()).add(line);
   for (const line of comparable) {
     const words = wordsOf(line).slice(1);
     const [rarest = [], ...others] = words

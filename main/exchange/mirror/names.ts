@@ -105,9 +105,7 @@ export class Names {
   }
 
   #add(path: string): void {
-    const names = this.#names.get(folderOf(path)) ?? [];
-    names.push(baseNameOf(path));
-    this.#names.set(folderOf(path), names);
+    this.#names.getOrInsert(folderOf(path), []).push(baseNameOf(path));
   }
 
   #link(key: string, path: string): void {

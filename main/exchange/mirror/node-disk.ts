@@ -34,18 +34,14 @@ export function nodeDisk(root: string, clock: Clock, signal?: AbortSignal): Disk
     list: (folder) => readdir(at(folder)),
     async *read(path, { start, end } = { start: 0, end: Infinity }) {
       // The path may have become a link or a pipe since the scan.
-      const file = await open(at(path), constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK);
-      try {
-        for (let position = start; position < end;) {
-          signal?.throwIfAborted();
-          const chunk = Buffer.allocUnsafe(Math.min(CHUNK_BYTES, end - position));
-          const { bytesRead } = await file.read(chunk, 0, chunk.length, position);
-          if (bytesRead === 0) return;
-          position += bytesRead;
-          yield chunk.subarray(0, bytesRead);
-        }
-      } finally {
-        await file.close();
+      await using file = await open(at(path), constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK);
+      for (let position = start; position < end;) {
+        signal?.throwIfAborted();
+        const chunk = Buffer.allocUnsafe(Math.min(CHUNK_BYTES, end - position));
+        const { bytesRead } = await file.read(chunk, 0, chunk.length, position);
+        if (bytesRead === 0) return;
+        position += bytesRead;
+        yield chunk.subarray(0, bytesRead);
       }
     },
     isTruncated: (path, size) => isTruncatedZip(at(path), size),

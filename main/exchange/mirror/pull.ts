@@ -240,9 +240,7 @@ function shownIn({ siblings }: ReadOutcome): readonly Shown[] {
     .map(asLastChanged)
     .toSorted((a, b) => b.writtenAt - a.writtenAt)) {
     const base = hashOfBytes(first.value);
-    const same = shown.get(base) ?? { base, first, versions: [] };
-    same.versions.push(first);
-    shown.set(base, same);
+    shown.getOrInsert(base, { base, first, versions: [] }).versions.push(first);
   }
   return [...shown.values()];
 }

@@ -512,7 +512,7 @@ export class Sync {
     let missing = this.#missing();
     await space.folders.noteMissing(missing);
     this.#missedMs = new Map(missing.map(({ path }) => [path, this.#missedMs.get(path) ?? clock.nowMs()]));
-    this.#approved = new Set([...this.#approved].filter((path) => this.#missedMs.has(path)));
+    this.#approved = this.#approved.intersection(this.#missedMs);
     const missedMs = ({ path }: Entry): number => this.#missedMs.get(path) ?? clock.nowMs();
     const reserved = new Set<string>();
     const waiting = new Set<Entry>();

@@ -182,7 +182,7 @@ export class MirrorTree {
   /** Whether a listing shows every known name of the folder. An event may have another spelling of a known name. */
   async #matchesListing(folder: string): Promise<boolean> {
     const names = new Set(await this.#disk.list(folder).catch(() => []));
-    return [...this.#scan.found.keys()].every((path) => parentPathOf(path) !== folder || names.has(baseNameOf(path)));
+    return this.#scan.found.keys().every((path) => parentPathOf(path) !== folder || names.has(baseNameOf(path)));
   }
 
   async #walk(folder: string, id: string, scan: Scan): Promise<void> {

@@ -87,7 +87,7 @@ function extendsRemovedLine({ earlier, saved, edits, wordsOf }: Comparison): boo
   if (extensions.size === 0) return false;
   const added = [...edits.keys()].filter((line) => !earlier.counts.has(line));
   const continued = new Set([...findExtensions(added, saved.own, wordsOf).values()].flat());
-  return [...extensions.values()].some((lines) => lines.some((line) => !continued.has(line)));
+  return extensions.values().some((lines) => lines.some((line) => !continued.has(line)));
 }
 
 function isRepeated(line: string, { earlier, current, saved }: Comparison): boolean {

@@ -64,7 +64,7 @@ export class CopySelection {
     await setUpUsed(this.#team.engine, [IDS_BUCKET]);
     for await (const { id, name } of this.#source.ids()) {
       this.#signal.throwIfAborted();
-      if (name.bucket === bucket) this.#ids.set(name.key, [...(this.#ids.get(name.key) ?? []), id]);
+      if (name.bucket === bucket) this.#ids.getOrInsert(name.key, []).push(id);
     }
     this.#rowIndexes = await this.#source.rowIndexes(bucket);
     const names = [...weights.keys()].map((key) => ({ bucket, key }));

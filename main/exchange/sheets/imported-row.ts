@@ -144,9 +144,7 @@ function entryOf(fields: FieldHashes, column: Column): string | undefined {
 const ids = new WeakMap<Column, readonly [heading: string, field: string]>();
 
 function idsOf(column: Column): readonly [heading: string, field: string] {
-  const known = ids.get(column) ?? [fieldHash(column.name), fieldHash(column.field ?? column.name)];
-  ids.set(column, known);
-  return known;
+  return ids.getOrInsertComputed(column, () => [fieldHash(column.name), fieldHash(column.field ?? column.name)]);
 }
 
 function idOf(column: Column): string {

@@ -15,7 +15,7 @@ export function inheritedHints(store: Pick<Store, 'counts'>): () => number | und
     if (!knowsHints) return undefined;
     left ??= new Map(hints);
     for (const [target, count] of left) left.set(target, Math.min(count, hints.get(target) ?? 0));
-    return [...left.values()].reduce((sum, count) => sum + count, 0);
+    return left.values().reduce((sum, count) => sum + count, 0);
   };
   // Take the baseline before any new write.
   look();

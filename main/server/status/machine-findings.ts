@@ -33,7 +33,7 @@ export function sharedMachines({ members, isContainer = false }: DoctorFacts): F
 function areOnDifferentHosts(a: MemberFact, b: MemberFact): boolean {
   const hostsA = hostsOf(a);
   const hostsB = hostsOf(b);
-  return hostsA.size > 0 && hostsB.size > 0 && [...hostsA].every((host) => !hostsB.has(host));
+  return hostsA.size > 0 && hostsB.size > 0 && hostsA.isDisjointFrom(hostsB);
 }
 
 function hostsOf({ addresses }: MemberFact): ReadonlySet<string> {

@@ -133,9 +133,7 @@ async function measureProcess(registry: Registry): Promise<void> {
 }
 
 function cached<T>(cache: Map<string, T>, name: string, make: () => T): T {
-  const known = cache.get(name) ?? make();
-  cache.set(name, known);
-  return known;
+  return cache.getOrInsertComputed(name, () => make());
 }
 
 /** A hung disk blocks the thread pool, and a scrape must not wait for it. */

@@ -210,7 +210,7 @@ function vpn(situation: Situation): Finding | [] {
     ...[...captured].map(([{ name }, adapter]) => t.phrase('vpnCapturedSeen', { name, adapter })),
     ...remote.map((member) => describeRemote(member, facts)),
   ];
-  const isBlocking = [...captured.keys()].some((member) => isBlocked(network, member));
+  const isBlocking = captured.keys().some((member) => isBlocked(network, member));
   return finding('vpn', isBlocking ? 'warning' : severity, 'vpn', {
     title: t.phrase('vpn'),
     seen: [...seen.slice(0, SHOWN_MAX), t.phrase('vpnSeen', { tunnels: nameList([...tunnels]) })],

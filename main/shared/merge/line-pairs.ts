@@ -29,7 +29,7 @@ export function pairLines(before: Lines, after: Lines): readonly Pair[] {
 /** The share of common words, or 0 if it is low. An equal first word outranks it, because that often names the item. */
 function similarity(a: Lines, b: Lines): number {
   const [one, other] = [new Set(a), new Set(b)];
-  const share = (2 * [...one].filter((word) => other.has(word)).length) / (one.size + other.size || 1);
+  const share = (2 * one.intersection(other).size) / (one.size + other.size || 1);
   if (a[0] === b[0]) return share >= 1 / 4 ? 1 + share : 0;
   return share >= 1 / 2 ? share : 0;
 }

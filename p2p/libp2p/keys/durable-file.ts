@@ -32,10 +32,6 @@ export async function writeKeyFileDurably(path: string, bytes: Uint8Array): Prom
 /** Makes a folder's entries durable. Windows has no such call; NTFS journals them. */
 async function syncFolder(path: string): Promise<void> {
   if (process.platform === 'win32') return;
-  const folder = await open(path, 'r');
-  try {
-    await folder.sync();
-  } finally {
-    await folder.close();
-  }
+  await using folder = await open(path, 'r');
+  await folder.sync();
 }

@@ -71,7 +71,7 @@ function isAlike(one: Part, other: Part): boolean {
   if (AROUND.has(one.tag) && one.tag !== 'tr') return true;
   if (one.tag === 'td' || one.tag === 'th') return true;
   const [mine, theirs] = [wordsIn(one), wordsIn(other)];
-  const shared = [...mine].filter((word) => theirs.has(word)).length;
+  const shared = mine.intersection(theirs).size;
   return shared > 0 && shared >= ALIKE_SHARE * Math.min(mine.size, theirs.size);
 }
 

@@ -101,7 +101,7 @@ function areSiblings(a: Sibling, b: Sibling, live: ReadonlyMap<string, Sibling>)
     return found;
   };
   const [ofA, ofB] = [ancestorsOf(a), ancestorsOf(b)];
-  return !ofA.has(b.dot) && !ofB.has(a.dot) && [...ofA].some((dot) => ofB.has(dot));
+  return !ofA.has(b.dot) && !ofB.has(a.dot) && !ofA.isDisjointFrom(ofB);
 }
 
 function textOf(value: FieldChange['before']): string {

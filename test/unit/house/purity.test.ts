@@ -53,7 +53,7 @@ test('the engine uses no clock, randomness, timer or promise', () => {
   const pure = filesUnder('p2p').filter((file) => !file.startsWith('p2p/libp2p/') && !IMPURE.includes(file));
   assert.ok(pure.length > 40, 'expected over 40 engine files');
   const words = FORBIDDEN.map(
-    (word) => new RegExp(`(?<![\\w.$#])${word.replaceAll(/[.(]/g, '\\$&')}${/\w$/.test(word) ? '\\b' : ''}`),
+    (word) => new RegExp(`(?<![\\w.$#])${RegExp.escape(word)}${/\w$/.test(word) ? '\\b' : ''}`),
   );
   const broken = pure.flatMap((file) =>
     FORBIDDEN.filter((_, index) => words[index]?.test(codeOf(file))).map((word) => `${file}: ${word}`),

@@ -54,8 +54,9 @@ export class ImportedChunks {
     if (!hash.equals(sha256(value))) throw new ApiError('BAD_REQUEST', t.phrase('importedPartDamaged'));
     const { parts, fallback } = this.#init;
     const usable = await this.#findUsable();
-    const keys = usable.get(nameOf(hash)) ?? [partKey({ id: this.#id, generation: this.#generation, place, hash })];
-    usable.set(nameOf(hash), keys);
+    const keys = usable.getOrInsertComputed(nameOf(hash), () => [
+      partKey({ id: this.#id, generation: this.#generation, place, hash }),
+    ]);
     await this.#hold();
     const beforeLocalWrite =
       fallback &&

@@ -31,7 +31,7 @@ export class Choices {
   readonly #moves: Pick<KnownMoves, 'routes'>;
   /** By row id. */
   readonly #places = new Map<string, Row>();
-  readonly #prefixes = new Map<string, readonly string[]>();
+  readonly #prefixes = new Map<string, string[]>();
   #bytesMax = BYTES_MAX_DEFAULT;
   #keepsEverything = false;
   #listedBuckets: readonly string[] | undefined;
@@ -158,8 +158,7 @@ export class Choices {
   #indexPrefixes(): void {
     this.#prefixes.clear();
     for (const place of this.#places.values())
-      if ('prefix' in place)
-        this.#prefixes.set(place.bucket, [...(this.#prefixes.get(place.bucket) ?? []), place.prefix]);
+      if ('prefix' in place) this.#prefixes.getOrInsert(place.bucket, []).push(place.prefix);
   }
 
   async #save(name: string, value: Saved | undefined): Promise<void> {

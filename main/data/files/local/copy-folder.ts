@@ -94,7 +94,7 @@ export class LocalCopyFolder {
 
   /** Reads a key's file without its values. Returns `undefined` if it is missing or unreadable. */
   async readHead(item: string): Promise<KeyHead | undefined> {
-    const file = await open(this.pathOf(item)).catch(() => undefined);
+    await using file = await open(this.pathOf(item)).catch(() => undefined);
     if (file === undefined) return undefined;
     const { format } = this;
     try {
@@ -103,8 +103,6 @@ export class LocalCopyFolder {
       return decodeHead(headLength(start) > start.length ? ((await this.read(item)) ?? start) : start);
     } catch {
       return undefined;
-    } finally {
-      await file.close();
     }
   }
 

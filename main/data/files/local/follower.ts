@@ -129,7 +129,7 @@ export class LocalCopyFollower {
         const record = copies.ledger.recordOf(name);
         if (record === undefined && row.siblings === 1 && !this.needsCopy(name, [row])) continue;
         current.add(keyId(name));
-        if (record?.listed === hashOf(row)) continue;
+        if (record?.listed === row.hash.toHex()) continue;
         this.queue.add({ ...name, row });
         await this.queue.idle();
       }
@@ -193,7 +193,7 @@ export class LocalCopyFollower {
     const copy = { bucket, key, context, siblings };
     const known = copies.ledger.recordOf(copy);
     const own = indexEntryOfHead(keyHeadOf(copy));
-    const listed = row?.writtenAt === own.writtenAt && row.siblings === own.siblings ? hashOf(row) : undefined;
+    const listed = row?.writtenAt === own.writtenAt && row.siblings === own.siblings ? row.hash.toHex() : undefined;
     const isSame = known?.dots.join() === siblings.map(({ dot }) => dot).join() && isLost !== true;
     const isCurrent = isSame && (listed === undefined || listed === known.listed);
     const isUnopened = known !== undefined && isWanted !== true && !copies.wasOpened(copy);
@@ -220,8 +220,4 @@ export class LocalCopyFollower {
     if (copies.ledger.recordOf(from) === undefined && isWanted !== true) return 'done';
     return this.#refresh({ ...to, isWanted: true }, movesLeft - 1);
   }
-}
-
-function hashOf({ hash }: IndexEntry): string {
-  return Buffer.from(hash).toString('hex');
 }

@@ -116,8 +116,8 @@ export class LocalCopyIndex {
     };
     const before = this.#unlink(item);
     this.#records.set(item, record);
-    this.#buckets.set(bucket, (this.#buckets.get(bucket) ?? new Map<string, KeyRecord>()).set(key, record));
-    for (const file of files) this.#users.set(file, (this.#users.get(file) ?? new Set<KeyRecord>()).add(record));
+    this.#buckets.getOrInsert(bucket, new Map()).set(key, record);
+    for (const file of files) this.#users.getOrInsert(file, new Set()).add(record);
     for (const one of [...before, ...files]) this.#classify(one);
     return before;
   }

@@ -105,7 +105,7 @@ async function moveSiblings(
     moves.set(move, record);
   }
   // Another device has made the same move, and its log entry had not arrived. A second copy would outlive later moves.
-  const repeated = [...moves.keys()].find(({ arrival }) => hasMark(contextOf(target), arrivalMark(arrival)));
+  const repeated = moves.keys().find(({ arrival }) => hasMark(contextOf(target), arrivalMark(arrival)));
   if (repeated !== undefined) return finish(keys, repeated, source, target);
   const all = inherit && (folder !== undefined || outranks) ? union(marks, inherit(context)) : marks;
   const copied = new Map<Move, CausalContext>();

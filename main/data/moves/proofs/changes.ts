@@ -49,9 +49,7 @@ export class Changes {
   /** Whether each unit of the version is in one of `others`. */
   addsNothing(node: Node, others: readonly Node[]): boolean {
     const units = this.#unitsAt(node);
-    return (
-      units !== undefined && [...units.keys()].every((unit) => others.some((one) => this.#unitsAt(one)?.has(unit)))
-    );
+    return units !== undefined && units.keys().every((unit) => others.some((one) => this.#unitsAt(one)?.has(unit)));
   }
 
   /** Whether the version adds the unit (`sign` 1) or removes it (−1). */
@@ -68,10 +66,9 @@ export class Changes {
     const { kept, past } = node;
     // A merge base that was written to the new key is older than the moved version, and reverts nothing.
     const isBase = kept && isByMember(kept) && isRoot(node) && !hasCarried(past);
-    const parents =
-      this.#parents.get(node) ?? (isBase ? [] : this.#graph.parentsOf(node).flatMap((one) => this.#unitsAt(one) ?? []));
-    this.#parents.set(node, parents);
-    return parents;
+    return this.#parents.getOrInsertComputed(node, () =>
+      isBase ? [] : this.#graph.parentsOf(node).flatMap((one) => this.#unitsAt(one) ?? []),
+    );
   }
 
   #unitsAt(node: Node): Units | undefined {

@@ -52,11 +52,9 @@ function linesOf(text: string, path: string): readonly string[] {
   const outline = outlineOf(lines);
   const places = new Map([[-1, path]]);
   const placeUnder = (parent: number): string => {
-    const place =
-      places.get(parent) ??
-      hashOfParts(places.get(outline[parent]?.parent ?? -1), normalizeLineContent(withoutLevel(lines[parent] ?? '')));
-    places.set(parent, place);
-    return place;
+    return places.getOrInsertComputed(parent, () =>
+      hashOfParts(places.get(outline[parent]?.parent ?? -1), normalizeLineContent(withoutLevel(lines[parent] ?? ''))),
+    );
   };
   return lines.flatMap((line, at) => {
     const [place, content] = [placeUnder(outline[at]?.parent ?? -1), normalizeLineContent(line)];

@@ -101,9 +101,7 @@ export class VersionGraph {
   }
 
   ancestorsOf(node: Node): ReadonlySet<Node> {
-    const known = this.#ancestors.get(node) ?? new Set(this.#behind(node, node.past));
-    this.#ancestors.set(node, known);
-    return known;
+    return this.#ancestors.getOrInsertComputed(node, () => new Set(this.#behind(node, node.past)));
   }
 
   /** The latest ancestors whose content is known. */

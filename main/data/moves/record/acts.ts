@@ -141,7 +141,7 @@ export class Acts {
     if (!this.#isKnown(value) || this.#unlogged.size > 0) return true;
     const isInValue = this.#sees([writesOf(value.name, value.version)]);
     const isSeen = this.#sees([...deletions, ...this.#recovered]);
-    return [...this.#acts.keys()].some((act) => act.kind === 'edit' && isInValue(act) && !isSeen(act));
+    return this.#acts.keys().some((act) => act.kind === 'edit' && isInValue(act) && !isSeen(act));
   }
 
   /**
@@ -426,7 +426,7 @@ export class Acts {
     const isBehind = this.#behind([{ name, context: past }]);
     const repeats = (site: Site): boolean =>
       [...site.own].some((one) => isSame(one, version) && isBehind({ ...site, context: only(dotOf(one.dot)) }));
-    return isRepeated || [...this.#sites.values()].some(repeats) ? missingParents : itself;
+    return isRepeated || this.#sites.values().some(repeats) ? missingParents : itself;
   }
 
   #sees(starts: readonly Writes[]): Act['hasSeen'] {

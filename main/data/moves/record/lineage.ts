@@ -53,9 +53,9 @@ export class Lineage {
 
   /** The moves that a writer with this context had seen. */
   seenBy(context: CausalContext): readonly Move[] {
-    const seen = this.#seen.get(context) ?? this.moves.filter((move) => hasMark(context, departureMark(move)));
-    this.#seen.set(context, seen);
-    return seen;
+    return this.#seen.getOrInsertComputed(context, () =>
+      this.moves.filter((move) => hasMark(context, departureMark(move))),
+    );
   }
 
   /** The arrivals of the record with this context, highest rank first. Empty if it has neither a move nor a birth. */

@@ -184,8 +184,7 @@ export function isFurtherOrigin({ upper }: CausalContext, origin: string, stay: 
 const originMarks = new WeakMap<CausalContext, readonly string[]>();
 
 export function originsIn(context: CausalContext, stay: string): readonly string[] {
-  const names = originMarks.get(context) ?? marksIn(context, ORIGIN).map(([name]) => name);
-  originMarks.set(context, names);
+  const names = originMarks.getOrInsertComputed(context, () => marksIn(context, ORIGIN).map(([name]) => name));
   return names.filter((name) => name.slice(HASH_CHARS) === stay).map((name) => name.slice(0, HASH_CHARS));
 }
 

@@ -96,23 +96,19 @@ function deriveKey(passphrase: string, salt: Uint8Array, log2N: number): Promise
  * @throws if the header is damaged.
  */
 async function* intactChunks(path: string, decrypter: Decrypter): AsyncGenerator<Uint8Array, void> {
-  const file = await open(path);
+  await using file = await open(path);
   const read = async (position: number, length: number): Promise<Buffer> => {
     const { buffer, bytesRead } = await file.read(Buffer.alloc(length), 0, length, position);
     return buffer.subarray(0, bytesRead);
   };
-  try {
-    const { size } = await file.stat();
-    const [header = ''] = HEADER.exec((await read(0, SEALED_CHUNK_BYTES)).toString('latin1')) ?? [];
-    const fileKey = await decrypter.decryptHeader(Buffer.from(header, 'latin1'));
-    const key = Buffer.from(hkdfSync('sha256', fileKey, await read(header.length, PAYLOAD_NONCE_BYTES), 'payload', 32));
-    const start = header.length + PAYLOAD_NONCE_BYTES;
-    for (let index = 0; start + index * SEALED_CHUNK_BYTES < size; index += 1) {
-      const sealed = await read(start + index * SEALED_CHUNK_BYTES, SEALED_CHUNK_BYTES);
-      yield openChunk(key, sealed, index, false) ?? openChunk(key, sealed, index, true) ?? Buffer.from('\n');
-    }
-  } finally {
-    await file.close();
+  const { size } = await file.stat();
+  const [header = ''] = HEADER.exec((await read(0, SEALED_CHUNK_BYTES)).toString('latin1')) ?? [];
+  const fileKey = await decrypter.decryptHeader(Buffer.from(header, 'latin1'));
+  const key = Buffer.from(hkdfSync('sha256', fileKey, await read(header.length, PAYLOAD_NONCE_BYTES), 'payload', 32));
+  const start = header.length + PAYLOAD_NONCE_BYTES;
+  for (let index = 0; start + index * SEALED_CHUNK_BYTES < size; index += 1) {
+    const sealed = await read(start + index * SEALED_CHUNK_BYTES, SEALED_CHUNK_BYTES);
+    yield openChunk(key, sealed, index, false) ?? openChunk(key, sealed, index, true) ?? Buffer.from('\n');
   }
 }
 

@@ -18,9 +18,7 @@ const PLAIN_SCALAR = /^(?!(?:true|false|null|yes|no|on|off|y|n)$)\p{L}(?:[\p{L}\
 export async function readSourceBytes(file: SourceFile, bytesMax = READ_BYTES_MAX): Promise<Buffer> {
   if (file.size > bytesMax)
     throw new ApiError('VALUE_TOO_LARGE', t.phrase('tooLargeToRead', { name: file.path, mib: bytesMax / MIB }));
-  const chunks: Uint8Array[] = [];
-  for await (const chunk of file.chunks()) chunks.push(chunk);
-  return Buffer.concat(chunks);
+  return Buffer.concat(await Array.fromAsync(file.chunks()));
 }
 
 /** Reads up to `length` bytes as text, to recognize a format. An unreadable file gives an empty string. */

@@ -42,7 +42,7 @@ async function findWaiting(
   for (const [key, { use }] of space.unfetched.all) {
     if (use?.isDatabase !== true || !isWanted(key, use.path)) continue;
     const database = (await findDatabaseOf(space, use.path).catch(() => undefined)) ?? use.path;
-    byDatabase.set(database, [...(byDatabase.get(database) ?? []), key]);
+    byDatabase.getOrInsert(database, []).push(key);
   }
   const waiting = new Map<Leftovers, readonly string[]>();
   for (const [database, keys] of byDatabase) {

@@ -47,9 +47,9 @@ export async function admitTeamFiles(space: Workspace): Promise<boolean> {
       tree.touch(path);
       hasLinked = true;
     }
-  const needsScan = [...withheld.values()].some((path) =>
-    prefixesOf(path).some((prefix) => isExcludedFolder(space, prefix.slice(0, -1))),
-  );
+  const needsScan = withheld
+    .values()
+    .some((path) => prefixesOf(path).some((prefix) => isExcludedFolder(space, prefix.slice(0, -1))));
   if (needsScan) tree.touch();
   else tree.keptOut.added.clear();
   return needsScan || hasLinked;

@@ -90,9 +90,7 @@ async function findDisplacements(
     if (one.base === undefined) continue;
     for (const column of one.differing) {
       const slot = `${column.index} ${one.base.cellHash(column)}`;
-      const rows = byLostCell.get(slot) ?? [];
-      rows.push(one);
-      byLostCell.set(slot, rows);
+      byLostCell.getOrInsert(slot, []).push(one);
     }
   }
   const found: Displacement[] = [];

@@ -286,9 +286,7 @@ function labelPair(label: string, field: string): string {
 const nameHashes = new WeakMap<Column, readonly string[]>();
 
 function nameHashesOf(column: Column): readonly string[] {
-  const hashes = nameHashes.get(column) ?? fieldNamesOf(column).map(nameHash);
-  nameHashes.set(column, hashes);
-  return hashes;
+  return nameHashes.getOrInsertComputed(column, () => fieldNamesOf(column).map(nameHash));
 }
 
 function nameHash(field: string): string {

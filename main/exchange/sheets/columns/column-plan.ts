@@ -118,7 +118,7 @@ export async function planColumns(table: KeyedTable, folder: Folder, options: Pl
   );
   const matches = candidates.map(([first]) => first);
   const isUndeclared = folder.declared.length === 0;
-  const needsDeclaration = [...options.choices.values()].some(({ kind } = {}) => kind && kind !== readingKind(kind));
+  const needsDeclaration = options.choices.values().some(({ kind } = {}) => kind && kind !== readingKind(kind));
   const added = table.columns.filter((_, at) => matches[at] === undefined);
   const taken = new Set(folder.declared.map(({ field }) => field));
   const declares =

@@ -169,9 +169,7 @@ export class LinkCells {
   }
 
   #resolveRecordKey(id: string): Promise<KeyName | null> {
-    const name = this.#names.get(id) ?? this.#registry.resolve(id);
-    this.#names.set(id, name);
-    return name;
+    return this.#names.getOrInsertComputed(id, () => this.#registry.resolve(id));
   }
 
   async #idOfKey(bucket: string | undefined, text: string): Promise<string | null> {
@@ -183,9 +181,7 @@ export class LinkCells {
   async #lookUpCachedId(bucket: string | undefined, key: string | undefined): Promise<string | null> {
     if (bucket === undefined || key === undefined) return null;
     const slot = keyId({ bucket, key });
-    const id = this.#ids.get(slot) ?? this.#lookUp({ bucket, key });
-    this.#ids.set(slot, id);
-    return id;
+    return this.#ids.getOrInsertComputed(slot, () => this.#lookUp({ bucket, key }));
   }
 
   /** A dry run must not issue ids. It returns a placeholder that differs from any stored value. */

@@ -153,7 +153,7 @@ function soleOwners(lines: readonly Line[]): ReadonlyMap<string, Line | undefine
 function similarity(one: Line, other: Line | undefined): number {
   if (other === undefined) return 0;
   if (one.signature === other.signature) return Infinity;
-  const shared = [...one.tokens].filter((token) => other.tokens.has(token)).length;
+  const shared = one.tokens.intersection(other.tokens).size;
   return (2 * shared) / (one.tokens.size + other.tokens.size);
 }
 

@@ -37,7 +37,7 @@ export class CombinedLayout {
     for (const pair of [target, ...others])
       for (const [at, id] of pair.additions[axis]) {
         const position = this.#positions.get(id) ?? -1;
-        this.newLines.set(position, [...(this.newLines.get(position) ?? []), { pair, at }]);
+        this.newLines.getOrInsert(position, []).push({ pair, at });
       }
     const positions = (lines: readonly number[]): number[] =>
       lines.flatMap((at) => this.position(target, 'before', at) ?? []).filter((at) => !this.newLines.has(at));

@@ -69,8 +69,7 @@ function checklist(
   edited: ReadonlyMap<string, Place>,
   isDisputed: (place: Place) => boolean,
 ): readonly WorkbookChange[] {
-  const isLacking = ({ edits }: Place): boolean =>
-    [...edits.values()].some(({ versions }) => !versions.includes(view.into));
+  const isLacking = ({ edits }: Place): boolean => edits.values().some(({ versions }) => !versions.includes(view.into));
   const places = new Map(edited);
   for (const correction of corrections(view))
     if (correction.versions.length === 0) places.delete(correction.id);
@@ -87,7 +86,7 @@ function checklist(
 function isSameNumber({ before, edits }: Place): boolean {
   return (
     typeof before === 'number' &&
-    [...edits.values()].some(({ after, versions }) => typeof after === 'number' && versions.length > 1)
+    edits.values().some(({ after, versions }) => typeof after === 'number' && versions.length > 1)
   );
 }
 

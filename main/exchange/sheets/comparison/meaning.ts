@@ -52,9 +52,7 @@ function skeletonOf(formula: string): string {
 export function tokenOf(cell: SheetCell): string {
   const { value, formula } = cell;
   if (formula !== undefined) {
-    const skeleton = skeletons.get(cell) ?? skeletonOf(formula);
-    skeletons.set(cell, skeleton);
-    return skeleton;
+    return skeletons.getOrInsertComputed(cell, () => skeletonOf(formula));
   }
   return typeof value === 'number' && !Number.isInteger(value) ? value.toPrecision(DIGITS - 1) : JSON.stringify(value);
 }

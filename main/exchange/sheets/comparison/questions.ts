@@ -28,8 +28,7 @@ function* duplicatesIn(
     const isNew = (cell: SheetCell): boolean => isTyped(cell) && oldCellOf(pair, cell) === undefined;
     for (const cell of pair.after.line('column', pair.column.forward.get(original) ?? -1).filter(isNew)) {
       const position = layout.position(pair, 'after', cell.row);
-      const first = firsts.get(tokenOf(cell)) ?? { version: pair.version, position };
-      firsts.set(tokenOf(cell), first);
+      const first = firsts.getOrInsert(tokenOf(cell), { version: pair.version, position });
       const [line] = layout.newLines.get(position ?? -1) ?? [];
       const isRenumbered = line?.pair === target && target.after.cell({ row: line.at, column })?.value !== cell.value;
       if (first.version === pair.version || first.position === position || isRenumbered) continue;

@@ -47,7 +47,7 @@ export async function readWorkbookPart(
     type: string,
     usualName: string,
   ): string | undefined =>
-    [[...relationships.values()].find((relationship) => relationship.type === type)?.target, usualName].find(
+    [relationships.values().find((relationship) => relationship.type === type)?.target, usualName].find(
       (part) => part !== undefined && archive.has(part),
     );
   const part = partOf(await archive.relationships(''), 'officeDocument', 'xl/workbook.xml');

@@ -33,9 +33,7 @@ export async function readWorksheet(archive: Package, part: string, context: Cel
     },
     close: (name, text, parent) => cells.close(name, text, parent),
   });
-  const commentsPart = [...relationships.values()].find(
-    ({ type, target }) => type === 'comments' && archive.has(target),
-  );
+  const commentsPart = relationships.values().find(({ type, target }) => type === 'comments' && archive.has(target));
   if (commentsPart !== undefined)
     await archive.parse(commentsPart.target, {
       open: (name, { ref }) => name === 'comment' && ref !== undefined && omitted.add('comments', ref),

@@ -29,8 +29,7 @@ export function linkRoute(own: Dispatch, teams?: WindowTeams): Route {
     const link = dispatch?.links.find(id);
     if (dispatch === undefined || link === undefined)
       throw new ApiError('NOT_FOUND', 'This download link has expired. Open the file again in Ringleaf.');
-    const transfers = transfersByTeam.get(dispatch) ?? new FileTransfers(dispatch);
-    transfersByTeam.set(dispatch, transfers);
+    const transfers = transfersByTeam.getOrInsertComputed(dispatch, () => new FileTransfers(dispatch));
     // Force a download: untrusted HTML must not render on this member's origin.
     exchange.response.setHeader('Content-Disposition', 'attachment');
     await transfers.sendVersion(exchange, link.name, link.dot);

@@ -30,7 +30,7 @@ export function buildRouteTable(routes: readonly Route[]): RouteTable {
   const table = new Map<number, Patterned[]>();
   for (const one of routes) {
     const pattern = one.path.slice(1).split('/');
-    table.set(pattern.length, [...(table.get(pattern.length) ?? []), { ...one, pattern }]);
+    table.getOrInsert(pattern.length, []).push({ ...one, pattern });
   }
   return table;
 }

@@ -109,7 +109,7 @@ export class PhoneKeys {
     const { phoneId, name, madeAt, readOnly, person = null } = found;
     const key = randomBytes(SECRET_BYTES).toString('base64url');
     this.#expected = this.#expected.filter((one) => one !== found);
-    const keyHash = Buffer.from(hashSecret(key)).toString('hex');
+    const keyHash = hashSecret(key).toHex();
     const others = this.phones.filter(
       (one) => one.keyHash !== null || one.name !== name || (one.person ?? null) !== person,
     );

@@ -40,9 +40,9 @@ class Converter {
     const weightOf = (task: Fields): string => task.get('sortWeight') ?? '';
     for (const task of tasks.toSorted((a, b) => compareCodeUnits(weightOf(a), weightOf(b)))) {
       const id = task.get('taskGroupNoteLevelID') ?? '';
-      const list = this.#groups.get(id) ?? createHtmlNode('ul', []);
-      list.children.push(taskItem(task.get('taskStatus') === 'completed', [(task.get('title') ?? '') + dueText(task)]));
-      this.#groups.set(id, list);
+      this.#groups
+        .getOrInsertComputed(id, () => createHtmlNode('ul', []))
+        .children.push(taskItem(task.get('taskStatus') === 'completed', [(task.get('title') ?? '') + dueText(task)]));
     }
   }
 

@@ -170,7 +170,7 @@ class Conversion {
     for (const { properties } of this.#kept(TYPE.noteTag)) {
       const note = properties.get('note_id') ?? '';
       const tag = safeTag(this.#entries.get(properties.get('tag_id') ?? '')?.title ?? '');
-      if (tag !== '') tags.set(note, [...(tags.get(note) ?? []), tag]);
+      if (tag !== '') tags.getOrInsert(note, []).push(tag);
     }
     return tags;
   }

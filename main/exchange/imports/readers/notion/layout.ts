@@ -48,8 +48,7 @@ export function buildNotionLayout({ files }: Source): Layout {
       else attachments.set(path, file);
       continue;
     }
-    const block = blocks.get(id) ?? { id, name, folder: folderOf(path) };
-    blocks.set(id, block);
+    const block = blocks.getOrInsertComputed(id, () => ({ id, name, folder: folderOf(path) }));
     const slot = extension === 'csv' ? 'csv' : 'page';
     const before = block[slot];
     if (before === undefined || all !== undefined) block[slot] = file;

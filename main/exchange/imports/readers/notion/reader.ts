@@ -25,7 +25,7 @@ export const notionReader: Reader = {
     const isAttached = (path: string): boolean =>
       foldersAbove(path).some((folder) => owners.has(folder) || / [0-9a-f]{32}\/$/.test(folder)) ||
       (withPages.has(folderOf(path)) && !/\.md$/i.test(path));
-    if (blocks.size === 0 || ![...attachments.keys()].every(isAttached)) return false;
+    if (blocks.size === 0 || !attachments.keys().every(isAttached)) return false;
     const pages = [...blocks.values()].flatMap(({ page }) => page ?? []);
     for (const page of pages.slice(0, TRIED_PAGES)) if (await isForeign(page)) return false;
     return true;

@@ -113,8 +113,7 @@ function pair(rows: readonly Row[], pages: readonly RowPage[], names: readonly s
     const found = new Map<string, { readonly rows: Row[]; readonly pages: RowPage[] }>();
     for (const one of [...rows.filter(({ page }) => page === undefined), ...free]) {
       const key = keyOf(one);
-      const group = found.get(key) ?? { rows: [], pages: [] };
-      found.set(key, group);
+      const group = found.getOrInsert(key, { rows: [], pages: [] });
       if ('cells' in one) group.rows.push(one);
       else group.pages.push(one);
     }

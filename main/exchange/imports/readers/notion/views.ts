@@ -37,9 +37,7 @@ function rowsShown({ names, rows }: Table, source: Table): readonly Row[] | unde
   const unused = new Map<string, Row[]>();
   for (const row of source.rows.filter(({ title }) => titles.has(title)).reverse()) {
     const cells = cellsOf(row);
-    const equal = unused.get(cells) ?? [];
-    equal.push(row);
-    unused.set(cells, equal);
+    unused.getOrInsert(cells, []).push(row);
   }
   const shown = rows.map((row) => unused.get(cellsOf(row))?.pop());
   return shown.every((row) => row !== undefined) ? shown : undefined;

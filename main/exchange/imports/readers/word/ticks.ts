@@ -40,7 +40,7 @@ export async function readCheckboxLevels(archive: Package): Promise<Boxes> {
       const mark = markOf(current);
       if (current.style !== undefined) boxes.set(current.style, mark);
       if (parent === 'lvlOverride') boxes.set(`${owner} ${current.level}`, mark);
-      else definitions.set(owner, (definitions.get(owner) ?? new Map<string, string>()).set(current.level, mark));
+      else definitions.getOrInsert(owner, new Map()).set(current.level, mark);
     },
   });
   return new Map([...boxes].filter(([, mark]) => mark !== ''));
