@@ -19,7 +19,7 @@ import type { Marks } from './marks.ts';
 const FORMAT = 1;
 const RECORD = v.object({
   version: v.literal(FORMAT),
-  /** The key has only a hash of the name. Absent in a record of 0.10. */
+  /** The key has only a hash of the name. Absent in the earliest records. */
   bucket: v.optional(v.string()),
   at: v.optional(v.number()),
   /** The bucket was moved by this job, and then deleted at its new place. */
