@@ -10,7 +10,7 @@ import { autoMerge } from '../../main/shared/merge/auto-merge.ts';
 import { modelOf, UNDECLARED } from '../../main/shared/merge/merge-model.ts';
 import { columnOf } from '../../main/shared/merge/versions.ts';
 import { bothOf } from '../../renderer/workspace/conflicts/model/keep-both.ts';
-import { provideRelease } from '../provide/release.ts';
+import { OLDEST_RELEASE, provideRelease } from '../provide/release.ts';
 import { jsonReading } from '../unit/renderer/workspace/conflicts/support.ts';
 
 const RUNS = { seed: 20_270_108, numRuns: 500 };
@@ -96,8 +96,8 @@ test('a column without the switch asks about two people, and about two files', (
 
 // @tier ci
 // @needs history
-test('where 0.10 merges, this release writes the same bytes or asks', async () => {
-  const file = join(await provideRelease('e0e8b4878'), 'main/shared/merge/auto-merge.ts');
+test('this release merges what 0.11 merges, and writes the same bytes', async () => {
+  const file = join(await provideRelease(OLDEST_RELEASE), 'main/shared/merge/auto-merge.ts');
   const released = (await import(pathToFileURL(file).href)) as { autoMerge: typeof autoMerge };
   const names = fc.array(fc.constantFrom(...NAMES), { maxLength: 4 });
   const cell = fc.oneof(
@@ -113,18 +113,17 @@ test('where 0.10 merges, this release writes the same bytes or asks', async () =
   );
   const fields = fc.subarray([...SPECS.map(({ field }) => field), 'other'], { minLength: 1, maxLength: 2 });
   const changes = fc.array(fc.tuple(change, change), { minLength: 2, maxLength: 3 });
-  const counts = { same: 0, onlyHere: 0 };
+  const counts = { merged: 0, asked: 0 };
   await fc.assert(
     fc.property(fields, fc.tuple(cell, cell), changes, (used, cells, all) => {
       const recordOf = (edits?: (typeof all)[number]) =>
         Object.fromEntries(used.map((field, at) => [field, edits ? edits[at]!(cells[at]) : cells[at]]));
       const { siblings, base } = jsonReading(recordOf(), all.map(recordOf));
       const [old, own] = [released.autoMerge, autoMerge].map((merge) => merge(siblings, base, SPECS));
-      if (own === undefined) return;
-      counts[old === undefined ? 'onlyHere' : 'same'] += 1;
-      assert.deepEqual(own, old ?? own);
+      counts[old === undefined ? 'asked' : 'merged'] += 1;
+      assert.deepEqual(own, old);
     }),
-    { ...RUNS, numRuns: 5_000 },
+    { ...RUNS, numRuns: 1_000 },
   );
-  assert.ok(counts.same > 500 && counts.onlyHere > 500, JSON.stringify(counts));
+  assert.ok(counts.merged > 200 && counts.asked > 200, JSON.stringify(counts));
 });

@@ -2,14 +2,17 @@ import { execFile, spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { mkdir, rename, rm } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { withLock } from '../../main/scripts/build-lock.ts';
 import { assertDeclared, checkPrograms, Unavailable } from './need.ts';
 
 const ROOT = resolve(import.meta.dirname, '../..');
 const MEMBER_SOURCES = ['package.json', 'main', 'p2p', 'storage'];
-/** Release 0.10, the oldest that this one works beside. */
-const OLDEST_RELEASE = 'e0e8b4878';
+/** Release 0.11, the oldest that this one works beside. */
+export const OLDEST_RELEASE = '078ea04be';
+/** The entries that a member needs unless it reads documents, imports files or opens workbooks. */
+const ENTRIES = { cli: 'cli/index.ts', 'search-worker': 'data/search/worker.ts' };
 const run = promisify(execFile);
 
 /**
@@ -25,6 +28,28 @@ export async function provideRelease(commit: string): Promise<string> {
     if (!existsSync(folder)) await extract(commit, folder);
   });
   return folder;
+}
+
+/**
+ * Bundles the command line of `OLDEST_RELEASE` with that release's build script, once. A member starts from the bundle
+ * at a fraction of the cost.
+ *
+ * @returns a launcher for `startMember`.
+ */
+export async function provideReleasedLauncher(): Promise<string> {
+  const root = await provideRelease(OLDEST_RELEASE);
+  const outDir = join(root, 'dist/main');
+  await withLock(`${root}.lock`, async () => {
+    if (existsSync(outDir)) return;
+    const partial = `${outDir}.partial`;
+    await rm(partial, { recursive: true, force: true });
+    const { bundle } = (await import(pathToFileURL(join(root, 'main/scripts/build.ts')).href)) as {
+      bundle(options: object): Promise<void>;
+    };
+    await bundle({ entries: ENTRIES, folder: join(root, 'main'), outDir: partial, format: 'es', packages: new Set() });
+    await rename(partial, outDir);
+  });
+  return join(outDir, 'cli.js');
 }
 
 /** @throws {Unavailable} if the released commits cannot be extracted. */

@@ -1,6 +1,6 @@
 // @tier ci
 // @needs history
-/** A team of real members, half of which run 0.10. Each step runs in both directions. */
+/** A team of real members, half of which run 0.11. Each step runs in both directions. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { cp, readdir, rename, writeFile } from 'node:fs/promises';
@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import type { BatchResult, CommentThread, Mirror } from '../../../main/contract/index.ts';
 import { TIMEOUT } from '../../patience.ts';
-import { provideRelease } from '../../provide/release.ts';
+import { provideReleasedLauncher } from '../../provide/release.ts';
 import {
   otherPlace,
   removeDir,
@@ -65,11 +65,8 @@ async function batchAndList(writer: RunningMember, reader: RunningMember, bucket
 async function commentAndMove(writer: RunningMember, mover: RunningMember, key: string): Promise<void> {
   const body = randomBytes(2_500_000);
   await writeToAll(writer, `${NOTES}/${key}`, { body });
-  const question = { text: 'Final?', quote: 'draft' };
-  const path = `${NOTES}/${key}/comments`;
-  // Release 0.10 refuses a request with the quote's context, but must read a comment that has it.
-  const added = await writer.ask('POST', path, { body: JSON.stringify({ ...question, quotePrefix: 'First ' }) });
-  const { id } = added.status === 400 ? await send(writer, 'POST', path, question) : added.json();
+  const question = { text: 'Final?', quote: 'draft', quotePrefix: 'First ' };
+  const { id } = await send(writer, 'POST', `${NOTES}/${key}/comments`, question);
   const moved = `moved-${key}`;
   await send(mover, 'POST', '/v1/move', { from: { bucket: 'notes', key }, to: { bucket: 'notes', key: moved } });
   await soon(() => send(mover, 'POST', `${NOTES}/${moved}/comments`, { text: 'Yes', replyTo: id, writeId: 'reply' }));
@@ -85,7 +82,7 @@ async function commentAndMove(writer: RunningMember, mover: RunningMember, key: 
     });
 }
 
-/** A member deletes a folder with a used image. Another mirrors it, and a member of 0.10 restores it. */
+/** A member deletes a folder with a used image. Another mirrors it, and a member of 0.11 restores it. */
 async function deleteMirrored(deleter: RunningMember, mirroring: RunningMember, old: RunningMember, dir: string) {
   const write = (path: string, type: string, body: string) =>
     writeToAll(old, path, { body, headers: { 'content-type': type } });
@@ -109,25 +106,23 @@ async function deleteMirrored(deleter: RunningMember, mirroring: RunningMember, 
   assert.equal((await old.ask('GET', '/v1/buckets/plans/keys/Private.md')).status, 404);
 }
 
-/** Only 0.10 merges runs that share some entries. This release accepts its result. */
-async function appendApart(one: RunningMember, other: RunningMember): Promise<void> {
-  const path = `${NOTES}/backup.json`;
-  const write = (member: RunningMember, args: readonly string[], context?: string) => {
+/** Both releases merge the same siblings, and must agree on the result. */
+async function addApart(one: RunningMember, other: RunningMember): Promise<void> {
+  const path = `${NOTES}/Roof`;
+  const write = (member: RunningMember, row: object, context?: string) => {
     const headers = { 'content-type': 'application/json', 'x-causal-context': context };
-    return writeToAll(member, path, { body: JSON.stringify(['rsync', ...args]), headers });
+    return writeToAll(member, path, { body: JSON.stringify(row), headers });
   };
-  const context = String((await write(one, [])).headers['x-causal-context']);
-  await write(one, ['--exclude', 'tmp'], context);
-  await write(other, ['--exclude', 'log'], context);
+  const context = String((await write(one, { tiles: 1, note: '' })).headers['x-causal-context']);
+  await write(one, { tiles: 2, note: '' }, context);
+  await write(other, { tiles: 1, note: 'wet' }, context);
   for (const member of [one, other])
-    await soon(async () =>
-      assert.deepEqual((await send(member, 'GET', path)).toSorted(), ['--exclude', 'log', 'rsync', 'tmp']),
-    );
+    await soon(async () => assert.deepEqual(await send(member, 'GET', path), { tiles: 2, note: 'wet' }));
 }
 
-test('MB-198 QP-128 members of this release and of 0.10 work as one team', TIMEOUT, async (t) => {
+test('MB-198 QP-128 members of this release and of 0.11 work as one team', TIMEOUT, async (t) => {
   const dir = await temporaryDir();
-  const released = join(await provideRelease('e0e8b4878'), 'main/ringleaf.js');
+  const released = await provideReleasedLauncher();
   const running = new Map<string, RunningMember>();
   const places = new Map<string, readonly string[]>();
   const at = (name: string): RunningMember => running.get(name) ?? assert.fail(`${name} is not running`);
@@ -187,7 +182,7 @@ test('MB-198 QP-128 members of this release and of 0.10 work as one team', TIMEO
     await commentAndMove(at(one), at(other), `${one}.bin`);
     await send(at(one), 'POST', '/v1/repair');
   }
-  await appendApart(at('new1'), at('new2'));
+  await addApart(at('new1'), at('old2'));
   await deleteMirrored(at('new1'), at('new2'), at('old1'), join(dir, 'mirror'));
   for (const [name, member] of running) {
     const { text } = await member.ask('GET', '/metrics');

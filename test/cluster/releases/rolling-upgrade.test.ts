@@ -1,14 +1,13 @@
 // @tier ci
 // @needs history
-/** Updates a team of 0.10 one member at a time, while every member is given writes. */
+/** Updates a team of 0.11 one member at a time, while every member is given writes. */
 import assert from 'node:assert/strict';
 import { randomBytes, randomUUID } from 'node:crypto';
-import { join } from 'node:path';
-import { test, type TestContext } from 'node:test';
+import { test } from 'node:test';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { ReadResult } from '../../../main/contract/index.ts';
 import { TIMEOUT } from '../../patience.ts';
-import { provideRelease } from '../../provide/release.ts';
+import { provideReleasedLauncher } from '../../provide/release.ts';
 import { protectKey, setEncryption, UNLOCKING_NODE } from '../harness/encryption-steps.ts';
 import {
   type Answer,
@@ -42,9 +41,6 @@ class Writer {
   /** The number of rounds that the test waits for. */
   goal = 0;
   isRunning = true;
-  /** Large files and counts raise the level of a team of 0.10. */
-  mayRaiseLevel = true;
-  additions = 0;
   member: RunningMember;
 
   constructor(member: RunningMember) {
@@ -55,16 +51,13 @@ class Writer {
     for (let round = 0; this.isRunning && round < ROUNDS_MAX; round += 1) {
       const item = `${name}-${round}`;
       // Some values are files in parts.
-      const body = randomBytes(this.mayRaiseLevel && round % ROUNDS_PER_STATE === 0 ? 1_100_000 : 100);
+      const body = randomBytes(round % ROUNDS_PER_STATE === 0 ? 1_100_000 : 100);
       await this.#send('PUT', `${NOTES}/${item}`, { body });
       this.values.set(`${NOTES}/${item}`, body);
       const cart = await this.#send('GET', CART, { headers: AS_JSON });
       const headers = { 'x-causal-context': cart.json().context };
       await this.#send('PUT', CART, { headers, body: [...itemsOf(cart), item].join(' ') });
-      if (this.mayRaiseLevel) {
-        await this.#send('PATCH', BELLS, { body: '{"add":{"count":1}}' });
-        this.additions += 1;
-      }
+      await this.#send('PATCH', BELLS, { body: '{"add":{"count":1}}' });
       this.items.push(item);
       if (this.items.length > this.goal) await delay(PAUSE_MS);
     }
@@ -81,84 +74,69 @@ class Writer {
   }
 }
 
-async function levelAt(member: RunningMember): Promise<number> {
-  return (await member.ask('GET', '/v1/status')).json().level.current;
-}
-
 function itemsOf(answer: Answer): readonly string[] {
   const { siblings }: ReadResult = answer.json();
   return [...new Set(siblings.flatMap(({ value }) => value?.split(' ') ?? []))].toSorted();
 }
 
-test('a rolling upgrade from 0.10 under writes loses nothing, also if a member encrypts its folder', TIMEOUT, (t) =>
-  upgrade(t, { isAtLevel0: false }),
-);
+test(
+  'a rolling upgrade from 0.11 under writes loses nothing, also if a member encrypts its folder',
+  TIMEOUT,
+  async (t) => {
+    const dir = await temporaryDir();
+    const released = await provideReleasedLauncher();
+    const writers = (await startTeam(dir, 3, 'Test', () => [], released)).map((member) => new Writer(member));
+    const members = (): RunningMember[] => writers.map(({ member }) => member);
+    t.after(async () => {
+      for (const writer of writers) writer.isRunning = false;
+      await Promise.all(members().map((member) => member.kill()));
+      await removeDir(dir);
+    });
+    const [first = assert.fail()] = writers;
+    assert.equal((await first.member.ask('PUT', '/v1/buckets/stock', { body: '{"merging":"auto"}' })).status, 200);
+    await writeToAll(first.member, BELLS, { body: '{"count":0}', headers: { 'content-type': 'application/json' } });
+    await writeToAll(first.member, CART, { body: 'basket' });
 
-test('a rolling upgrade of a team at level 0 under writes loses nothing', TIMEOUT, (t) =>
-  upgrade(t, { isAtLevel0: true }),
-);
-
-async function upgrade(t: TestContext, { isAtLevel0 }: { readonly isAtLevel0: boolean }): Promise<void> {
-  const dir = await temporaryDir();
-  const released = join(await provideRelease('e0e8b4878'), 'main/ringleaf.js');
-  const writers = (await startTeam(dir, 3, 'Test', () => [], released)).map((member) => new Writer(member));
-  const members = (): RunningMember[] => writers.map(({ member }) => member);
-  t.after(async () => {
+    const writing = Promise.all(writers.map((writer, index) => writer.run(`m${index + 1}`)));
+    const allHaveWritten = async (): Promise<void> => {
+      for (const writer of writers) writer.goal = writer.items.length + ROUNDS_PER_STATE;
+      for (const { items, goal } of writers)
+        await Promise.race([writing, until('the member has taken more writes', async () => items.length >= goal)]);
+    };
+    const restart = async (writer: Writer): Promise<void> => {
+      const { member } = writer;
+      // No writer pauses while the member shuts down.
+      for (const one of writers) one.goal = Infinity;
+      const rounds = writer.items.length;
+      await Promise.race([writing, until('the writer has resumed', async () => writer.items.length > rounds)]);
+      await member.stop();
+      for (const one of writers) one.goal = 0;
+      const name = `m${writers.indexOf(writer) + 1}`;
+      writer.member = await startMember(member.dataDir, name, samePlace(member), LAUNCHER, UNLOCKING_NODE);
+      await allSeeAll(members());
+      await allHaveWritten();
+    };
+    await allHaveWritten();
+    for (const writer of writers) {
+      await restart(writer);
+      if (writer !== first) continue;
+      await protectKey(writer.member);
+      await setEncryption(writer.member, true);
+      await allSeeAll(members());
+      await allHaveWritten();
+      await restart(writer);
+    }
     for (const writer of writers) writer.isRunning = false;
-    await Promise.all(members().map((member) => member.kill()));
-    await removeDir(dir);
-  });
-  const [first = assert.fail()] = writers;
-  await writeToAll(first.member, '/v1/buckets/stock', { body: '{"merging":"auto"}' });
-  await writeToAll(first.member, BELLS, { body: '{"count":0}', headers: { 'content-type': 'application/json' } });
-  await writeToAll(first.member, CART, { body: 'basket' });
+    await writing;
 
-  for (const writer of writers) writer.mayRaiseLevel = !isAtLevel0;
-  const writing = Promise.all(writers.map((writer, index) => writer.run(`m${index + 1}`)));
-  const allHaveWritten = async (): Promise<void> => {
-    for (const writer of writers) writer.goal = writer.items.length + ROUNDS_PER_STATE;
-    for (const { items, goal } of writers)
-      await Promise.race([writing, until('the member has taken more writes', async () => items.length >= goal)]);
-  };
-  const restart = async (writer: Writer): Promise<void> => {
-    const { member } = writer;
-    // No writer pauses while the member shuts down.
-    for (const one of writers) one.goal = Infinity;
-    const rounds = writer.items.length;
-    await Promise.race([writing, until('the writer has resumed', async () => writer.items.length > rounds)]);
-    await member.stop();
-    for (const one of writers) one.goal = 0;
-    const name = `m${writers.indexOf(writer) + 1}`;
-    writer.member = await startMember(member.dataDir, name, samePlace(member), LAUNCHER, UNLOCKING_NODE);
-    await allSeeAll(members());
-    await allHaveWritten();
-  };
-  await allHaveWritten();
-  assert.equal((await levelAt(first.member)) === 0, isAtLevel0);
-  for (const writer of writers) {
-    await restart(writer);
-    if (writer !== first) continue;
-    for (const member of members()) await soon(async () => assert.equal(await levelAt(member), 4));
-    for (const one of writers) one.mayRaiseLevel = true;
-    await allHaveWritten();
-    if (isAtLevel0) continue;
-    await protectKey(writer.member);
-    await setEncryption(writer.member, true);
-    await allSeeAll(members());
-    await allHaveWritten();
-    await restart(writer);
-  }
-  for (const writer of writers) writer.isRunning = false;
-  await writing;
-
-  const items = writers.flatMap((writer) => writer.items);
-  const additions = writers.reduce((sum, writer) => sum + writer.additions, 0);
-  for (const member of members()) {
-    for (const [path, value] of writers.flatMap(({ values }) => [...values]))
-      assert.ok((await answered(() => member.ask('GET', path))).bytes.equals(value), path);
-    const cart = await answered(() => member.ask('GET', CART, { headers: AS_JSON }));
-    assert.deepEqual(itemsOf(cart), ['basket', ...items].toSorted());
-    await soon(async () => assert.equal((await member.ask('GET', BELLS)).json().count, additions));
-  }
-  t.diagnostic(`${2 * items.length + additions} acknowledged writes`);
-}
+    const items = writers.flatMap((writer) => writer.items);
+    for (const member of members()) {
+      for (const [path, value] of writers.flatMap(({ values }) => [...values]))
+        assert.ok((await answered(() => member.ask('GET', path))).bytes.equals(value), path);
+      const cart = await answered(() => member.ask('GET', CART, { headers: AS_JSON }));
+      assert.deepEqual(itemsOf(cart), ['basket', ...items].toSorted());
+      await soon(async () => assert.equal((await member.ask('GET', BELLS)).json().count, items.length));
+    }
+    t.diagnostic(`${3 * items.length} acknowledged writes`);
+  },
+);
