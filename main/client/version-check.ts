@@ -2,8 +2,8 @@
 import { isTooOld, needsUpdate } from '../shared/member-version.ts';
 import { isRingleafErrorWithCode, newError } from './error-kinds.ts';
 
-/** A route that exists since 0.10. It takes only `POST`, so a `GET` runs nothing. */
-const ROUTE = ['comments', '-', '-', 'resolve'];
+/** A route that exists since 0.11. It takes only `POST`, so a `GET` runs nothing. */
+const ROUTE = ['backups', 'plain'];
 
 type Get = (path: readonly string[]) => Promise<unknown>;
 

@@ -4,13 +4,13 @@ import { test } from 'node:test';
 import { run, withMember } from './fake-member.ts';
 
 // @tier ci, portable
-test('commands send no write, option or scope to a member before 0.10', async () => {
+test('commands send no write, option or scope to a member before 0.11', async () => {
   const asked: string[] = [];
   const answer: RequestListener = ({ method, url }, response) => {
     asked.push(`${method} ${url}`);
     response.end('{"context":"","copies":[],"buckets":[]}');
   };
-  const status = { version: '0.9.0' };
+  const status = { version: '0.10.0' };
   const put = ['put', 'b', 'k', '1', '--if-absent'];
   await withMember(
     answer,
@@ -19,13 +19,13 @@ test('commands send no write, option or scope to a member before 0.10', async ()
       for (const words of [put, ...others]) {
         const { code, err } = await run(dir, ...words);
         assert.equal(code, 4, words[0]);
-        assert.match(err, /older than 0\.10\. Update Ringleaf there, and restart it/);
+        assert.match(err, /older than 0\.11\. Update Ringleaf there, and restart it/);
       }
       assert.equal(JSON.parse((await run(dir, ...put, '--json')).out).code, 'NEEDS_UPDATE');
       assert.deepEqual(asked, []);
 
       assert.equal((await run(dir, 'ls')).code, 0);
-      status.version = '0.10.0';
+      status.version = '0.11.0';
       assert.equal((await run(dir, ...put)).code, 0);
       assert.deepEqual(asked, ['GET /v1/buckets', 'PUT /v1/buckets/b/keys/k']);
     },

@@ -20,8 +20,8 @@ async function serve(t: TestContext, token: string, teamId = 'ours') {
     else if (request.headers.authorization !== `Bearer ${token}`) send(401, { code: 'UNAUTHORIZED' });
     else if (pathname === '/v1/status')
       if (member.isScoped) send(403, { code: 'FORBIDDEN' });
-      else send(200, { version: member.isOld ? '0.9.0' : '0.10.0' });
-    else if (pathname.startsWith('/v1/comments/'))
+      else send(200, { version: member.isOld ? '0.10.0' : '0.11.0' });
+    else if (pathname === '/v1/backups/plain')
       if (member.isOld) send(404, { code: 'NOT_FOUND' });
       else send(405, { code: 'METHOD_NOT_ALLOWED' });
     else if (![null, 'now', token].includes(since)) send(410, { code: 'CURSOR_EXPIRED' });
@@ -57,9 +57,9 @@ test('connect refuses a wrong token or team among the members', TIMEOUT, async (
   await assert.rejects(bucketAt(t, a, await serve(t, 'c', 'theirs')), { code: 'OTHER_TEAM' });
 });
 
-test('connect refuses a member before 0.10, also with a scoped token', TIMEOUT, async (t) => {
+test('connect refuses a member before 0.11, also with a scoped token', TIMEOUT, async (t) => {
   const [a, b] = [await serve(t, 'a'), await serve(t, 'b')];
-  const refusal = { code: 'NEEDS_UPDATE', message: new RegExp(`${b.url} is older than 0.10. Update`) };
+  const refusal = { code: 'NEEDS_UPDATE', message: new RegExp(`${b.url} is older than 0.11. Update`) };
   for (const isScoped of [false, true])
     for (const members of [[b], [a, b]]) {
       Object.assign(b, { isScoped, isOld: true });
@@ -69,7 +69,7 @@ test('connect refuses a member before 0.10, also with a scoped token', TIMEOUT, 
     }
 });
 
-test('a switch skips a member before 0.10 that was down at connect', TIMEOUT, async (t) => {
+test('a switch skips a member before 0.11 that was down at connect', TIMEOUT, async (t) => {
   const [a, old, c] = [await serve(t, 'a'), await serve(t, 'b'), await serve(t, 'c')];
   Object.assign(old, { isDown: true, isOld: true });
   const bucket = await bucketAt(t, a, old, c);
