@@ -50,7 +50,6 @@ export { addressesToAdvertise, announcedAddresses, isRelayMark, relayMark } from
 export type { MemberSnapshot, OwnProfile, MembershipState } from './membership/local-member.ts';
 export { decodeRecord, isEarlyLeave } from './membership/member-record.ts';
 export { isPersonName } from './membership/person-name.ts';
-export { isReleaseTooOld } from './membership/release-gate.ts';
 export { decodeTeamRecords, encodeRecords, isActive } from './membership/roster.ts';
 export { decodeTeam, encodeTeam, foundTeam, TEAM_NONCE_BYTES } from './membership/team.ts';
 export type { PeerStatsSnapshot } from './membership/peer-stats.ts';

@@ -337,7 +337,7 @@ export function isWithNote(write: Write & { readonly value: Uint8Array | undefin
   );
 }
 
-/** The id that carries a picture's deletion after a move. It has the form of any `follow`, which 0.10 must recognize. */
+/** The id that carries a picture's deletion after a move. It has the form of any `follow`, which every release recognizes. */
 export function createWithNoteFollowId(hash: string): string {
   return createWriteId('follow', WITH_NOTE_TAG + hash.slice(WITH_NOTE_TAG.length));
 }

@@ -1,5 +1,5 @@
 /**
- * Tells devices with 0.10 that today's formats are in use, and finds the devices that need an update. Levels are
+ * Writes the markers without which 0.11 takes a device for outdated, and finds the devices that need an update. Levels are
  * recorded as the settings of empty marker buckets, which every release replicates and never deletes:
  *
  *     .ringleaf-level-4-TEAM-MEMBER    the member understands level 4
@@ -73,11 +73,11 @@ export class TeamLevel {
     return {
       current: LEVEL,
       understood: LEVEL,
-      behind: this.#others().flatMap(({ record: { member, name }, liveness, access, needsUpdate, release }) => {
+      behind: this.#others().flatMap(({ record: { member, name }, liveness, access, needsUpdate }) => {
         const understood = levels.get(member) ?? 0;
         // A reader cannot renew its marker, and an online device's marker may still be on its way.
         const wasOld = understood < LEVEL && access !== 'reader' && liveness !== 'alive';
-        return needsUpdate === true || wasOld ? { memberId: member, name, understood, release: release ?? null } : [];
+        return needsUpdate === true || wasOld ? { memberId: member, name, understood, release: null } : [];
       }),
       refusedAt: this.#scope.clock.wallMs() - refusedMs < REFUSAL_SHOWN_MS ? toIso(refusedMs) : null,
     };

@@ -7,7 +7,7 @@
  *     A ── report, for each that B lacks ──────────► B
  *
  * A repeats the offer until B lacks nothing, so members that agree send nothing. Reports are not gossiped facts, because
- * the fact tree of 0.10 would then differ for ever.
+ * the fact tree of a release that does not count them would then differ for ever.
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { ByteReader } from '../bytes/byte-reader.ts';

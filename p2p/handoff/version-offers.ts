@@ -91,8 +91,6 @@ export class VersionOffers {
 
   /** Handles a peer's offer. If we do not reply, the peer keeps its versions and offers them again. */
   answer(from: MemberId, { id, keys }: MessageOf<'versions-offer'>, respond: Answer): void {
-    // 0.10 probes with an empty offer, and offers nothing to a silent peer. The reply must not wait for the disk.
-    if (keys.length === 0) return this.#versions.offered([], from, () => respond({ kind: 'versions-offer-reply', id }));
     const refs = keys.map(({ bucket, key }) => this.#team.keyRef(bucket, key));
     this.#kernel.query({ kind: 'version-dots', refs }, (answer) => {
       const dots = answer?.kind === 'version-dots' ? answer.dots : [];

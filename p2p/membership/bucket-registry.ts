@@ -38,8 +38,6 @@ const KNOWN_FIELDS: ReadonlySet<string> = new Set(Object.keys(fieldsOf({ ...DEFA
 export class BucketRegistry {
   /** Incremented on every change, for invalidating derived data. */
   revision = 0;
-  /** The members that last ran 0.10, for which a bucket without settings is sloppy. `release-gate.ts` keeps the set. */
-  readonly sloppyByDefault = new Set<MemberId>();
   readonly #records = new Map<BucketName, BucketRecord>();
 
   get size(): number {
@@ -145,7 +143,7 @@ function isNewer(a: BucketRecord, b: BucketRecord): boolean {
   // Prefer the record with `merging: auto`, because the first release stored the same record without that field.
   if (a.settings.merging !== b.settings.merging) return a.settings.merging === 'auto';
   const [first, second] = [settingsText(a.settings), settingsText(b.settings)];
-  // 0.10 relays a record without its unknown fields.
+  // A record that has passed through 0.10 lacks its unknown fields.
   return first === second ? (a.unknownFields ?? '') > (b.unknownFields ?? '') : first > second;
 }
 

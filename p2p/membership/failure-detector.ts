@@ -33,7 +33,7 @@ const PROBE_FAILED = 1;
 const REFUSED = 2;
 /** The connection closed, and no later heartbeat has been relayed. */
 const LOST = 4;
-/** The member's release is refused or not yet known, so its messages and heartbeats do not end its silence. */
+/** The member's release is refused, so its messages and heartbeats do not end its silence. */
 const EXCLUDED = 8;
 
 /** Timeout multiplier for a member that sends messages but does not reply. */
@@ -248,11 +248,6 @@ export class FailureDetector {
     for (const [member, { heartbeat, sinceMs }] of this.#rumours) {
       this.#rumours.set(member, { heartbeat, sinceMs: Math.min(nowMs, sinceMs + gapMs) });
     }
-  }
-
-  /** Call before delayed messages of the member are handled. */
-  markLate(member: MemberId): void {
-    this.#withoutContact.add(member);
   }
 
   /**

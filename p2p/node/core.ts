@@ -5,13 +5,13 @@
  *     team      membership, liveness and placement
  *     fencing   whether this store may take part in replication
  *
- * `releases` decides which peers may take part, and `peerStats` measures them.
+ * `releases` knows which peers need an update, and `peerStats` measures the others.
  */
 import { Fencing } from '../fencing/fencing.ts';
 import type { KernelInit } from '../kernel/kernel.ts';
 import { Kernel } from '../kernel/kernel.ts';
 import { PeerStats } from '../membership/peer-stats.ts';
-import { type GateEvents, ReleaseGate } from '../membership/release-gate.ts';
+import { ReleaseGate } from '../membership/release-gate.ts';
 import type { TeamInit } from '../membership/team-state.ts';
 import { TeamState } from '../membership/team-state.ts';
 import { isAcceptedFromReader } from '../read-only-members/reader-filter.ts';
@@ -29,13 +29,12 @@ export class Core {
   readonly releases: ReleaseGate;
   readonly peerStats: PeerStats;
 
-  constructor(init: CoreInit, gateEvents: GateEvents) {
+  constructor(init: CoreInit) {
     this.kernel = new Kernel(init, {
       maySend: (message) =>
         (!this.fencing.isQuarantined || isGossip(message)) &&
         (!this.team.isCopyOnly || message.kind === 'overloaded-reply' || isAcceptedFromReader(message)),
-      passes: (to, message) => this.releases.passes(to, message),
-      isConnected: (member) => this.team.detector.isConnected(member) || this.releases.isHeld(member),
+      isConnected: (member) => this.team.detector.isConnected(member),
       self: () => this.team.self,
       replied: (member, kind, tookMs) => {
         const { nowMs } = this.kernel.now;
@@ -46,7 +45,7 @@ export class Core {
     });
     this.team = new TeamState(this.kernel, init);
     this.fencing = new Fencing(this.kernel, this.team);
-    this.releases = new ReleaseGate(this.kernel, this.team, gateEvents);
+    this.releases = new ReleaseGate(this.kernel, this.team);
     this.peerStats = new PeerStats(this.kernel, this.team, init.release ?? '');
   }
 }

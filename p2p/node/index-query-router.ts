@@ -68,8 +68,7 @@ export class IndexQueryRouter {
       const fits = answer !== undefined && answer.length <= INDEX_ANSWER_BYTES;
       respond({ kind: 'index-query-reply', id, answer: fits ? answer : undefined });
     };
-    // 0.10 probes with an empty query.
-    if (query.length === 0 || (this.#serving.get(from) ?? 0) >= PEER_QUERIES_MAX) return reply(undefined);
+    if ((this.#serving.get(from) ?? 0) >= PEER_QUERIES_MAX) return reply(undefined);
     this.#count(from, 1);
     const finish = this.#kernel.within<Uint8Array | undefined>(Math.min(timeoutMs, SERVE_MS_MAX), undefined, reply);
     // A query that has timed out keeps its place until its work has ended.

@@ -83,13 +83,6 @@ const HANDLERS: Handlers = {
   packed: ({ peers }, from, message) => peers.packed.unpack(from, message),
   'new-segment': ({ peers }, from, message) => peers.packed.prefetchSegment(from, message),
   segments: ({ peers }, _, request, answer) => peers.segments.serve(request, answer),
-
-  // 0.10 asks before it sends these kinds of message
-  'accepts-batches': confirmSupport,
-  'accepts-read-group': confirmSupport,
-  'accepts-replicate-group': confirmSupport,
-  'accepts-list-some': confirmSupport,
-  'accepts-packed': confirmSupport,
 };
 
 export function handleRequest(node: Parts, from: MemberId, request: CountedRequest, answer: Answer): void {
@@ -111,14 +104,6 @@ function serveForwardedPut(node: Parts, from: MemberId, request: MessageOf<'forw
   if (!detector.mayBeLate(from)) return node.requests.clients.forwarded(from, request, answer);
   prober.probe(from);
   answer(replyOf(request.id, { kind: 'unreachable', needed: 1, acks: 0, durable: 0 }));
-}
-
-function confirmSupport(
-  { core }: Parts,
-  from: MemberId,
-  { kind, isReply }: Extract<Uncounted, { readonly isReply: boolean }>,
-): void {
-  if (!isReply) core.kernel.send(from, 'quorum', { kind, isReply: true });
 }
 
 /** The survey of standbys reuses this message with a reserved bucket: see `standby/survey.ts`. */

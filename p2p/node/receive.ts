@@ -17,9 +17,10 @@ import type { Parts } from './parts.ts';
 
 export function receive(node: Parts, from: MemberId, received: Message): void {
   const { kernel, team, fencing, releases } = node.core;
-  if (!team.isPeer(from) || !releases.receive(from, received)) return;
+  // A refused member has no connection, but a peer with 0.11 may relay its broadcasts.
+  if (!team.isPeer(from) || releases.isRefused(from)) return;
   if (fencing.isQuarantined && !isGossip(received)) return;
-  if (!releases.isHeld(from)) node.membership.absences.recordContact(from);
+  node.membership.absences.recordContact(from);
   // A heartbeat is a broadcast, which other peers may have relayed.
   if (received.kind !== 'heartbeat') team.detector.recordDirectContact(from, kernel.now.nowMs);
 

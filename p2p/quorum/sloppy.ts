@@ -6,7 +6,7 @@
  *
  *     owners   A   B   C │ D          C and D have acknowledged a write. A and B are a read quorum, and lack it.
  */
-import { DEFAULT_SETTINGS, isInternalBucket } from '../buckets.ts';
+import { isInternalBucket } from '../buckets.ts';
 import type { GetPolicy } from '../kernel/get-policies.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import type { BucketSettings, KeyRef, MemberId, QuorumSpec, WriteQuorumSpec } from '../types.ts';
@@ -29,8 +29,7 @@ export function isSloppyGet({ sloppy }: BucketSettings, r: QuorumSpec, policy: G
  */
 export function expectsSloppyWrites(team: TeamState, ref: KeyRef, sloppy: boolean | undefined): boolean {
   const settings = team.buckets.settings(ref.bucket);
-  const isSloppy =
-    sloppy ?? (settings === DEFAULT_SETTINGS ? hasSloppyWriter(team) : isSloppyPut(settings, settings.w));
+  const isSloppy = sloppy ?? isSloppyPut(settings, settings.w);
   if (!isSloppy || settings.n === 'all' || isInternalBucket(ref.bucket)) return false;
   return writersOf(team).length > team.preferenceList(ref).primaries.length;
 }
@@ -54,11 +53,4 @@ export function offlineSloppyHolders(team: TeamState, ref: KeyRef): readonly Mem
 
 function writersOf(team: TeamState): readonly MemberId[] {
   return team.isCopyOnly ? team.peers() : [team.self, ...team.peers()];
-}
-
-/** Whether a member's default puts are sloppy. Nobody updates a dead device, so a long-absent one does not count. */
-function hasSloppyWriter(team: TeamState): boolean {
-  for (const member of team.buckets.sloppyByDefault)
-    if (team.isSource(member) && !team.keepers.absent.has(member)) return true;
-  return false;
 }

@@ -63,7 +63,7 @@ export const question = declare('question');
 export const reply = declare('reply');
 export const notice = declare('notice');
 
-/** Marks membership traffic, which passes even if the store is quarantined or the peer's release is unknown. */
+/** Marks membership traffic, which passes even if the store is quarantined. */
 export function gossip<C extends MessageClass, T>(declaration: Declaration<C, T>): Declaration<C, T> {
   return { ...declaration, isGossip: true };
 }

@@ -11,11 +11,10 @@
  * version above its own.
  */
 import { isUtf8 } from 'node:buffer';
-import { UPGRADED_ROW } from '../../p2p/ports.ts';
-import { type Database, type Operation, putOperation } from '../level/database.ts';
+import { type Database, type Operation } from '../level/database.ts';
 import { seal } from '../base/envelope.ts';
 import { StoreKeyError, StoreSchemaError } from '../base/errors.ts';
-import { familyRange, KEY_CHECK_KEY, metaKey, prefixRange, SCHEMA_KEY } from '../base/keyspace.ts';
+import { familyRange, KEY_CHECK_KEY, prefixRange, SCHEMA_KEY } from '../base/keyspace.ts';
 import type { DataKey } from '../cipher/data-key.ts';
 
 const PLAIN_VERSION = 5;
@@ -52,8 +51,7 @@ export async function raiseSchema(
   const rows = formatRows(key);
   if (rows.every((row) => row.value.equals(seal(row.key, database.get(row.key) ?? Buffer.alloc(0))))) return;
   const version = savedVersion(database);
-  const upgraded = version > 0 && version < PLAIN_VERSION ? [putOperation(metaKey(UPGRADED_ROW), Buffer.of(1))] : [];
-  await database.write([...rows, ...upgraded, ...(version < PART_FILES_VERSION ? await migration(database) : [])]);
+  await database.write([...rows, ...(version < PART_FILES_VERSION ? await migration(database) : [])]);
 }
 
 /** The rows that identify the format, as they are stored. They must be in a new store's first batch. */

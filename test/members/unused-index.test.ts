@@ -42,18 +42,8 @@ async function setUp<const Names extends readonly [string, ...string[]]>(t: Test
   /** The devices whose index cannot read the store. */
   const stalled = new Set<string>();
   t.after(() => stalled.clear());
-  /** The devices whose teammates greet them as release 0.10 does. */
-  const amongOlder = new Set<string>();
   const adapt = (parts: Parts, name: string): Parts => ({
     ...parts,
-    async startHost(init) {
-      const host = await parts.startHost(init);
-      const onPeer: typeof host.transport.onPeer = (handler) =>
-        host.transport.onPeer((event) =>
-          handler(event.kind === 'connected' && amongOlder.has(name) ? { ...event, mayBeTooOld: true } : event),
-        );
-      return { ...host, transport: { ...host.transport, onPeer } };
-    },
     async openStore(dir, key) {
       const store = await parts.openStore(dir, key);
       const { counts, leafEntries } = store;
@@ -93,7 +83,7 @@ async function setUp<const Names extends readonly [string, ...string[]]>(t: Test
     return team.run(ended);
   }
   const setExtraKeys = (count: number): void => void (extraKeys = count);
-  return { ...formed, setExtraKeys, grow, growAndStall, afterStall, stalled, amongOlder };
+  return { ...formed, setExtraKeys, grow, growAndStall, afterStall, stalled };
 }
 
 /** Eight notes link to `target`, and only Ben has some of them. His index is dropped, and cannot be built yet. */
@@ -527,22 +517,6 @@ test('the end of a build is recorded without a query', TIMEOUT, async (t) => {
   assert.match(await state(), /building/);
   stalled.clear();
   await team.until(async () => assert.match(await state(), /used/));
-});
-
-// @tier ci
-test('a teammate with 0.10 keeps an index from being dropped, and has a dropped one built', TIMEOUT, async (t) => {
-  const { team, ada, ben, grow, amongOlder } = await setUp(t, ['ada', 'ben']);
-  async function meetAsOlder({ name }: Device): Promise<void> {
-    amongOlder.add(name);
-    await team.separate([ada], [ben]);
-    await team.heal();
-    await team.pass(5_000);
-  }
-  await meetAsOlder(ada);
-  await grow();
-  assert.deepEqual(team.devices.map(hasIndex), [true, false]);
-  await meetAsOlder(ben);
-  assert.ok(hasIndex(ben));
 });
 
 // @tier ci

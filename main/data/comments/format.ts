@@ -62,7 +62,7 @@ function joinComments(versions: readonly CommentContent[]): CommentContent | und
   const sorted = versions.toSorted((a, b) => (rank(a) < rank(b) ? 1 : -1));
   const [latest] = sorted;
   const mentions = [...new Set(sorted.flatMap((one) => one.mentions))];
-  // An edit by 0.10 drops the context of the quote, so another version may be the only one that has it.
+  // An edit by 0.10 lacks the context of the quote, so another version may be the only one that has it.
   const { quotePrefix, quoteSuffix, quoteOverlap } =
     sorted.find((one) => (one.quotePrefix ?? one.quoteSuffix) !== undefined) ?? {};
   const context = {

@@ -1,6 +1,6 @@
 /**
  * The stored form of replies and resolutions, in the bucket of comments. These keys are separate from the comments,
- * because 0.10 hides a comment of another format, and drops unknown fields in an edit. They hold no text.
+ * because 0.11 hides a comment of another format. They hold no text.
  *
  *     RECORD-ID/REPLY-ID/link       {version: 1, to}
  *     RECORD-ID/COMMENT-ID/state    {version: 1, resolved?: {by, at, seen}}

@@ -2,7 +2,7 @@
  * The rules of expiry, in the bucket `.ringleaf-expiry`, whose keys are bucket names. The register `rule` is `null`
  * once the rule has been removed. The register `dateField` names its field if that was a date column when the rule
  * was set. The register `siblings` repeats the rule if that also deletes keys with siblings, and `units` does if it also
- * reads times in units below a second. They stand apart because 0.10 ignores a rule with a further property.
+ * reads times in units below a second. They stand apart because 0.10 ignored a rule with a further property.
  */
 import { isDeepStrictEqual } from 'node:util';
 import * as v from 'valibot';

@@ -47,7 +47,7 @@ const TIMES: Readonly<Record<Mode, Readonly<Record<'catchUpMs' | 'requestMs' | '
 const BRIEF_MS = 500;
 /** The pause before a question is repeated because an owner is building its index. */
 const REPEAT_MS = 1_000;
-/** Any answer shows that the owner's index is built. 0.10 declines this question. */
+/** Any answer shows that the owner's index is built. */
 const BUILT: Question<null, null> = { name: 'built', params: v.null(), result: v.null() };
 export const UNKNOWN_BUCKETS = '*';
 

@@ -32,7 +32,7 @@ export interface Reply<R> {
 
 const REPLY = v.object({ covered: v.array(partitions), result: v.optional(v.unknown()) });
 
-/** Declines because the index is being built for its first use. 0.10 takes it for an invalid reply, which also declines. */
+/** Declines because the index is being built for its first use. */
 export const INDEXING = 'indexing';
 const INDEXING_BYTES = encode(INDEXING);
 

@@ -3,7 +3,6 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import * as v from 'valibot';
 import type { Store } from '../../../p2p/index.ts';
-import type { IndexRing } from '../../base/engine/engine.ts';
 import { type SavedRows, savedRows, savedValueOrUndefined } from '../../base/runtime/saved.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 
@@ -20,8 +19,6 @@ interface IndexUseInit {
   readonly store: Pick<Store, 'meta' | 'commit' | 'counts'>;
   readonly dataDir: string;
   readonly team: string;
-  /** A member with 0.10 does not wait for a build, so its moves would leave links broken. */
-  readonly ring: Pick<IndexRing, 'hasOlderMember'>;
 }
 
 /** The index is outside the store's folder, so that archiving or copying the store leaves the index out. */
@@ -60,15 +57,8 @@ export class IndexUse {
     return this.#state;
   }
 
-  /** Whether a member with 0.10 has appeared since the index was dropped. */
-  get isNeededByOlderMember(): boolean {
-    return this.#state === 'dropped' && this.#init.ring.hasOlderMember();
-  }
-
   checkSize(): void {
-    const { store, ring } = this.#init;
-    if (this.#state === 'unused' && store.counts().keys > UNUSED_KEYS_MAX && !ring.hasOlderMember())
-      this.#set('dropped');
+    if (this.#state === 'unused' && this.#init.store.counts().keys > UNUSED_KEYS_MAX) this.#set('dropped');
   }
 
   noteUse(): void {

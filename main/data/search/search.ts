@@ -126,11 +126,6 @@ export function openSearch(scope: Scope, init: SearchInit): Search {
     use: init.use,
     open: (own, removed) => openIndexOf(own, init, { removed, stopping: scope.signal }),
   });
-  scope.onStop(
-    init.engine.onNotice(({ kind }) => {
-      if (kind === 'members' && init.use?.isNeededByOlderMember === true) index.keep();
-    }),
-  );
   watchChanges(scope, init, (bucket, key) => index.changed(bucket, key));
   return {
     async find({ from, limit, buckets, ...terms }) {

@@ -1,5 +1,5 @@
 /**
- * The buckets whose search is turned off. Each has a register in `.ringleaf-search`, because 0.10 would drop a
+ * The buckets whose search is turned off. Each has a register in `.ringleaf-search`, because 0.10 dropped a
  * further field of the bucket's settings. Every write consults the switches, so they are kept in memory.
  */
 import { isInternalBucket, type Store } from '../../../p2p/index.ts';

@@ -186,7 +186,7 @@ async function startRecords(scope: Scope, parts: WithEngines) {
   const files = new Files({ engine, roomBytes, local: local.copies, team: local.team, unreplicated });
   const documents = new FileTexts(scope, { engine, files, self });
   const { partitions } = engine;
-  const use = await IndexUse.open(scope, { ...device, ring: membership.indexRing });
+  const use = await IndexUse.open(scope, device);
   const search = openSearch(scope, { ...device, partitions, engine, comments: engine, switches, documents, use });
   const indexQueries = new IndexQueries(scope, {
     engine: plain,

@@ -89,11 +89,7 @@ function outdated({ level, release: own }: DoctorFacts): Finding | undefined {
   if (level === undefined || level.behind.length === 0) return undefined;
   return finding('too-old', 'warning', 'release', {
     title: t.phrase('updateNeeded', subjectOf(level.behind)),
-    seen: level.behind
-      .slice(0, SHOWN_MAX)
-      .map(({ name, release }) =>
-        release === null ? t.phrase('updateUnknownToSync', { name }) : t.phrase('updateToSync', { name, release }),
-      ),
+    seen: level.behind.slice(0, SHOWN_MAX).map(({ name }) => t.phrase('updateUnknownToSync', { name })),
     todo: [t.phrase('updateNeededTodo', { release: own })],
   });
 }

@@ -20,7 +20,7 @@ export function multiValueColumns(columns: readonly (ListColumn & { readonly fie
 
 /** `undefined` if a value is no list of the column's kind, or if a person has to decide. */
 export function joinedValues(spec: ColumnSpec, base: Json, values: readonly Json[]): Json | undefined {
-  // Release 0.10 merges these arrays too, and both must write the same bytes.
+  // Every release merges these arrays this way, and all must write the same bytes.
   const joined = joinedList(base, values);
   if (joined !== undefined) return joined;
   // The base may be a single choice, from before the column's kind was changed.

@@ -86,7 +86,6 @@ export default {
       [one] { $names } braucht ein Update
      *[other] { $names } brauchen ein Update
     }`,
-    updateToSync: '{ $name } verwendet { $release }. Zum Synchronisieren ist ein Update nötig.',
     updateUnknownToSync: '{ $name } verwendet eine ältere Ringleaf-Version. Zum Synchronisieren ist ein Update nötig.',
     updateNeededTodo:
       'Installieren Sie Ringleaf { $release } auf diesen Geräten. Die Änderungen dieser Geräte werden nach dem Update synchronisiert.',

@@ -85,7 +85,6 @@ export const t = translator('findings', {
     [one] { $names } needs an update
    *[other] { $names } need an update
   }`,
-  updateToSync: '{ $name } runs { $release }. Update it to sync.',
   updateUnknownToSync: '{ $name } runs an older version of Ringleaf. Update it to sync.',
   updateNeededTodo: 'Install Ringleaf { $release } on each of these devices. Their changes will sync after the update.',
   joinerTooOld: 'A device couldn’t join',

@@ -104,7 +104,7 @@ export function sortingOf({ column, isDown }: Order): Sorting {
   return { sort: column === NAME_COLUMN && !isDown ? null : { field: column, descending: isDown }, rowOrder: null };
 }
 
-/** `sort` takes precedence, because release 0.10 sets it without removing `rowOrder`. */
+/** `sort` takes precedence, because a view that 0.10 has sorted still has its `rowOrder`. */
 export function sortOrderOf({ sort, rowOrder }: Sorting): Order {
   if (sort !== null) return { column: sort.field, isDown: sort.descending };
   return rowOrder === 'manual' ? MANUAL_ORDER : BY_NAME;

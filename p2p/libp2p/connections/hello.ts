@@ -6,8 +6,10 @@ import { ByteReader } from '../../bytes/byte-reader.ts';
 import { ByteWriter } from '../../bytes/byte-writer.ts';
 import { HELLO_MAX_BYTES } from '../limits.ts';
 
-/** Releases up to 0.10 send version 1. Every release accepts a higher version than its own. */
-export const HELLO_VERSION = 2;
+/** 0.11 sends version 2. Every release accepts a higher version than its own. */
+export const HELLO_VERSION = 3;
+/** All releases up to 0.10 send this version, and are refused. */
+export const OUTDATED_VERSION = 1;
 /**
  * Marks a refusal, which is sent only to peers that passed the team proof. Its `credentials` contain the signed records
  * that prove the peer's removal; if they are empty, a clone of the peer is running.

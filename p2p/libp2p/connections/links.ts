@@ -11,7 +11,7 @@ import { networkOf } from '../dialling/addresses.ts';
 import { BootNonces } from './boot-nonces.ts';
 import type { DialOutcome } from '../dialling/facts.ts';
 import { classifyDialFailure } from '../dialling/dial-failure.ts';
-import { encodeHello, HELLO_VERSION, REFUSAL_VERSION } from './hello.ts';
+import { encodeHello, HELLO_VERSION, OUTDATED_VERSION, REFUSAL_VERSION } from './hello.ts';
 import type { Hello } from './hello.ts';
 import type { Verdict } from './lane-stream.ts';
 import { LaneStream } from './lane-stream.ts';
@@ -68,8 +68,8 @@ export interface Link {
   readonly relay: MemberId | undefined;
   readonly lanes: Partial<Record<Lane, LaneStream>>;
   ready: boolean;
-  /** The peer's boot nonce, once its hello has been authenticated. */
-  bootNonce?: string;
+  /** The peer's hello was refused because of its version. */
+  isOutdated?: true;
   closed: boolean;
   /** When the link is closed, unless it is admitted by then. */
   deadlineMs: number;
@@ -86,8 +86,6 @@ export class PeerLinks {
   /** Ready links only, the one in use first. */
   readonly #byMember = new Map<MemberId, Link[]>();
   readonly #boots = new BootNonces();
-  /** For each member whose release is refused, the boot that reported it. */
-  readonly #refusedBoots = new Map<MemberId, string>();
   readonly #budget = new SendBudget();
   /** Inbound connections from non-members, until they are admitted. */
   readonly #strangers: PendingConnections;
@@ -204,16 +202,6 @@ export class PeerLinks {
     for (const link of [...(this.#byMember.get(member) ?? [])]) this.#close(link, reason);
   }
 
-  /** Accepts no further connection of the member's connected boot. An update starts another boot. */
-  refuseBoot(member: MemberId): void {
-    const bootNonce = this.#byMember.get(member)?.[0]?.bootNonce;
-    if (bootNonce !== undefined) this.#refusedBoots.set(member, bootNonce);
-  }
-
-  #isOfRefusedBoot({ member, bootNonce }: Link): boolean {
-    return bootNonce !== undefined && this.#refusedBoots.get(member) === bootNonce;
-  }
-
   #track(connection: Connection): Link | undefined {
     const known = this.#byConnection.get(connection.id);
     if (known !== undefined || connection.status !== 'open') return known;
@@ -294,13 +282,18 @@ export class PeerLinks {
   #verdict(link: Link, hello: Hello): Verdict {
     const { gate, nowMs } = this.#init;
     if (hello.version === REFUSAL_VERSION) return 'no';
-    if (!gate.admit(link.member, hello.credentials) || !gate.isMember(link.member)) {
+    const isMember = gate.admit(link.member, hello.credentials) && gate.isMember(link.member);
+    if (hello.version === OUTDATED_VERSION) {
+      link.isOutdated = true;
+      // An old copy of a data folder says nothing about a member that is connected.
+      if (isMember && !this.isConnected(link.member)) this.#init.onPeer({ kind: 'outdated', member: link.member });
+      // A refusal frame would tell the peer that it was removed or cloned.
+      return 'no';
+    }
+    if (!isMember) {
       const proof = gate.verdict(link.member).byteLength;
       return proof > 0 && proof <= VERDICT_MAX_BYTES ? 'removed' : 'no';
     }
-    link.bootNonce = hello.bootNonce;
-    // A refusal frame would tell the peer that it was removed or cloned.
-    if (this.#isOfRefusedBoot(link)) return 'no';
     if (!this.#boots.isRefused(link.member, hello.bootNonce, nowMs())) return 'yes';
     this.#init.onPeer({ kind: 'copied', member: link.member });
     return 'copy';
@@ -322,7 +315,6 @@ export class PeerLinks {
 
   #becomeReady(link: Link, hello: Hello): void {
     if (link.closed || link.lanes.quorum === undefined) return;
-    if (this.#isOfRefusedBoot(link)) return this.#close(link, 'the release is refused');
     const verdict = this.#boots.observe(link.member, hello.bootNonce, this.#init.nowMs());
     if (verdict !== 'same-run') {
       for (const old of [...(this.#byMember.get(link.member) ?? [])])
@@ -350,8 +342,7 @@ export class PeerLinks {
     this.#init.onReady(link.connection);
     if (links.length > 0) return;
     const address = link.connection.remoteAddr.toString();
-    const mayBeTooOld = hello.version < HELLO_VERSION;
-    this.#init.onPeer({ kind: 'connected', member: link.member, address, ...(mayBeTooOld && { mayBeTooOld }) });
+    this.#init.onPeer({ kind: 'connected', member: link.member, address });
   }
 
   #close(link: Link, reason: string, outcome = outcomeOfClosing(link)): void {
@@ -368,7 +359,7 @@ export class PeerLinks {
   /** Reports a failed outbound connection, unless the member is connected another way. */
   #reportFailed(link: Link, outcome: DialOutcome): void {
     if (!link.ready && link.connection.direction === 'outbound' && !this.isConnected(link.member))
-      this.#init.onClosedBeforeAdmission(link.member, this.#isOfRefusedBoot(link) ? 'failed' : outcome);
+      this.#init.onClosedBeforeAdmission(link.member, outcome);
   }
 
   #retire(link: Link): void {
@@ -396,8 +387,8 @@ export class PeerLinks {
 }
 
 /** A peer also hangs up when its deadline passes or it stops, which says nothing about its team. */
-function outcomeOfClosing({ lanes }: Link): DialOutcome {
-  return lanes.quorum?.isAtVerdict === true ? 'turned-away' : 'failed';
+function outcomeOfClosing({ lanes, isOutdated }: Link): DialOutcome {
+  return lanes.quorum?.isAtVerdict === true && isOutdated !== true ? 'turned-away' : 'failed';
 }
 
 function outcomeOfLaneError(error: unknown): DialOutcome {

@@ -17,12 +17,7 @@
   <div>
     <Banner tone="warn" testid="update-needed">
       {#each level.behind as device (device.memberId)}
-        {const name = $derived(visible(device.name))}
-        <p>
-          {device.release === null
-            ? t('updateUnknownToSync', { name })
-            : t('updateToSync', { name, release: visible(device.release) })}
-        </p>
+        <p>{t('updateUnknownToSync', { name: visible(device.name) })}</p>
       {/each}
     </Banner>
   </div>

@@ -193,12 +193,11 @@ export default {
     lastSeen: 'Zuletzt online: { $when }',
     hintsQueued: 'Synchronisierung ausstehend',
     needsUpdate: 'Update erforderlich',
-    updateToSync: '{ $name } verwendet { $release }. Zum Synchronisieren ist ein Update nötig.',
     updateUnknownToSync: '{ $name } verwendet eine ältere Ringleaf-Version. Zum Synchronisieren ist ein Update nötig.',
     joinerTooOld:
       'Ein Gerät konnte nicht beitreten, weil seine Ringleaf-Version zu alt ist. Aktualisieren Sie es auf Ringleaf { $release } und versuchen Sie es erneut.',
     inviteNeedsRelease:
-      'Verwenden Sie auf dem anderen Gerät Ringleaf { $release }. Versionen vor 0.10 können nicht mit diesem Team synchronisieren.',
+      'Verwenden Sie auf dem anderen Gerät Ringleaf { $release }. Versionen vor 0.11 können nicht mit diesem Team synchronisieren.',
     invitationTooOld: 'Beitritt wegen veralteter Ringleaf-Version abgelehnt: <time/>',
     formerMembers: 'Ehemalige Geräte',
     formerLeft: 'ausgetreten',

@@ -186,11 +186,10 @@ export const t = translator('team', {
   lastSeen: 'Last seen { $when }',
   hintsQueued: 'Sync pending',
   needsUpdate: 'Update needed',
-  updateToSync: '{ $name } runs { $release }. Update it to sync.',
   updateUnknownToSync: '{ $name } runs an older version of Ringleaf. Update it to sync.',
   joinerTooOld:
     'A device couldn’t join because its version of Ringleaf is too old. Update it to Ringleaf { $release } and try again.',
-  inviteNeedsRelease: 'Use Ringleaf { $release } on the other device. Versions before 0.10 can’t sync with this team.',
+  inviteNeedsRelease: 'Use Ringleaf { $release } on the other device. Versions before 0.11 can’t sync with this team.',
   invitationTooOld: 'A device with an outdated version of Ringleaf couldn’t join <time/>',
   formerMembers: 'Former devices',
   formerLeft: 'left',

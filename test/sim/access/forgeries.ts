@@ -111,7 +111,6 @@ const FORGERIES: Forgeries = {
       frame: encodeMessage(inner),
       deltas: [{ field: 1, offset: 0, bytes: DELTA }],
     })),
-  'accepts-packed': () => [{ isReply: false }],
   segments: ({ id }) => [{ id, segment: segmentIdOf(DELTA), count: 1 }],
   'segments-reply': ({ id }) => [{ id, deltas: [DELTA] }],
   'new-segment': () => [{ segment: segmentIdOf(DELTA) }],
@@ -122,10 +121,6 @@ const FORGERIES: Forgeries = {
         .filter(isBatchable),
     },
   ],
-  'accepts-batches': () => [{ isReply: true }],
-  'accepts-read-group': () => [{ isReply: true }],
-  'accepts-replicate-group': () => [{ isReply: true }],
-  'accepts-list-some': () => [{ isReply: true }],
   'list-some': ({ id, ref: { bucket, key } }) => [
     { id, view: HASH, bucket, prefix: '', after: undefined, limit: 10, narrowTo: 'live', keys: [key] },
   ],

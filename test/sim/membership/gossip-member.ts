@@ -42,18 +42,15 @@ export class GossipMember {
     const signer = fakeSigner(member);
     this.#init = init;
     this.member = member;
-    this.core = new Core(
-      {
-        team,
-        signer,
-        random,
-        identity: { actor: member, nextCounter: 1, boots: 1, bootNonce: nonceOf(member), restoredAt: 0, warnings: [] },
-        config: { ...DEFAULT_CONFIG, ...config },
-        roster: new Roster(team, signer, records),
-        ...(slots && { slots }),
-      },
-      { contact: () => undefined, connected: () => undefined, deliver: () => undefined },
-    );
+    this.core = new Core({
+      team,
+      signer,
+      random,
+      identity: { actor: member, nextCounter: 1, boots: 1, bootNonce: nonceOf(member), restoredAt: 0, warnings: [] },
+      config: { ...DEFAULT_CONFIG, ...config },
+      roster: new Roster(team, signer, records),
+      ...(slots && { slots }),
+    });
     const admission = admitMember(team, signer, member, 0);
     const profile = {
       name: member,

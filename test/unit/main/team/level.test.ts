@@ -71,15 +71,15 @@ test('MB-173 markers of another team do not count, and clients cannot write mark
 
 test('MB-174 a refused release or an old marker names a device as outdated', () => {
   const { level } = teamOf({
-    refused: { level: 4, release: '0.6.0', needsUpdate: true },
+    refused: { level: 4, needsUpdate: true },
     absent: { level: 1 },
-    current: { level: 4, release: '0.10.0' },
+    current: { level: 4, release: '0.11.0' },
     arriving: { liveness: 'alive' },
     reader: { level: 1, access: 'reader' },
     gone: { level: 1, status: 'removed' },
   });
   assert.deepEqual(level.info().behind, [
-    { memberId: 'refused', name: 'refused', understood: 4, release: '0.6.0' },
+    { memberId: 'refused', name: 'refused', understood: 4, release: null },
     { memberId: 'absent', name: 'absent', understood: 1, release: null },
   ]);
 });

@@ -13,7 +13,7 @@ import { createLibp2p } from 'libp2p';
 import { INBOUND_PENDING_MAX } from '../../../../p2p/libp2p/limits.ts';
 import { LANE_PROTOCOLS } from '../../../../p2p/libp2p/connections/links.ts';
 import { teamTags } from '../../../../p2p/libp2p/team-tag.ts';
-import { encodeHello } from '../../../../p2p/libp2p/connections/hello.ts';
+import { encodeHello, HELLO_VERSION } from '../../../../p2p/libp2p/connections/hello.ts';
 import { PROOF_MAX_BYTES, teamSecret } from '../../../../p2p/libp2p/connections/team-proof.ts';
 import { PATIENCE_MS, TIMEOUT } from '../../../patience.ts';
 import { fakeGate, introduce, isConnected, newIdentity, startPeer, teamOf, until, stopPeers } from './harness.ts';
@@ -141,7 +141,7 @@ test('SC-11 an unproven connection is reset, a non-member refused at hello', TIM
   proven.stream.addEventListener('message', (event) => {
     received += event.data.byteLength;
   });
-  proven.say(encodeHello({ version: 1, bootNonce: 'n', credentials: new Uint8Array(3) }));
+  proven.say(encodeHello({ version: HELLO_VERSION, bootNonce: 'n', credentials: new Uint8Array(3) }));
   await until(() => knowing.status !== 'open', 'the connection is closed');
   assert.equal(received, 0);
   assert.equal(host.events.length, 0);

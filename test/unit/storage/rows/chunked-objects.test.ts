@@ -12,8 +12,6 @@ import type { KeyObject } from '../../../../p2p/causality/sibling.ts';
 import { CorruptRecordError, type Mutation, type Store } from '../../../../p2p/ports.ts';
 import type { KeyRef } from '../../../../p2p/types.ts';
 import { codec, openStore, SCHEMA_VERSION, stored } from '../../../contract/tested-store.ts';
-import { UPGRADED_ROW } from '../../../../p2p/ports.ts';
-import { seal } from '../../../../storage/base/envelope.ts';
 import { hintKey, objectKey, chunkKey } from '../../../../storage/base/keyspace.ts';
 import { createLevel, type Level } from '../../../../storage/level/level.ts';
 import { spoilRow } from '../../../contract/spoil-row.ts';
@@ -283,19 +281,6 @@ test('ST-132 a store has its version from its first open', async () => {
   assert.deepEqual(await store.read(REF), encodeObject(many));
   await store.close();
   assert.equal(await version(), SCHEMA_VERSION, 'a lost version row must be restored');
-});
-
-test('QP-137 only a store of an earlier release is marked as upgraded', async () => {
-  const dir = await freshDir();
-  const marks = async (): Promise<number> => {
-    const store = await openStore({ dir });
-    return (await store.meta(UPGRADED_ROW).finally(() => store.close())).length;
-  };
-  assert.deepEqual([await marks(), await marks()], [0, 0]);
-  const level = new ClassicLevel<Buffer, Buffer>(dir, BUFFERS);
-  await level.put(SCHEMA_KEY, seal(SCHEMA_KEY, Buffer.from('3')));
-  await level.close();
-  assert.equal(await marks(), 1);
 });
 
 // @tier ci, portable

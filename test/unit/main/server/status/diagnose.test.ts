@@ -356,14 +356,7 @@ const CASES: readonly Case[] = [
     says: /BEN is running 0\.2\.0\. This device is running 0\.1\.0/,
   },
   {
-    facts: changed({ level: outdatedBen('0.3.0') }),
-    id: 'too-old',
-    severity: 'warning',
-    layer: 'release',
-    says: /BEN runs 0\.3\.0\. Update it to sync\./,
-  },
-  {
-    facts: changed({ level: outdatedBen(null) }),
+    facts: changed({ level: outdatedBen() }),
     id: 'too-old',
     severity: 'warning',
     layer: 'release',
@@ -552,14 +545,14 @@ test('MB-174 no advice suggests removing a device that needs an update', () => {
   const advisingRemoval = (facts: DoctorFacts): readonly string[] =>
     diagnose(facts).flatMap(({ id, todo }) => (/remove/i.test(todo.join()) ? id : []));
   assert.deepEqual(advisingRemoval(changed({ copies, sync })), ['long-absent', 'fetching']);
-  assert.deepEqual(advisingRemoval(changed({ copies, sync, level: outdatedBen('0.6.0') })), []);
+  assert.deepEqual(advisingRemoval(changed({ copies, sync, level: outdatedBen() })), []);
 });
 
-function outdatedBen(release: string | null): NonNullable<DoctorFacts['level']> {
+function outdatedBen(): NonNullable<DoctorFacts['level']> {
   return {
     current: 4,
     understood: 4,
-    behind: [{ memberId: 'ben', name: 'BEN', understood: 1, release }],
+    behind: [{ memberId: 'ben', name: 'BEN', understood: 1, release: null }],
     refusedAt: null,
   };
 }
