@@ -1,11 +1,11 @@
-FROM node:26-bookworm AS build
+FROM node:26-trixie AS build
 WORKDIR /source
 COPY . .
 RUN npm ci --no-audit --no-fund \
  && npm pack --ignore-scripts \
  && npm install --global --prefix /opt/ringleaf --no-audit --no-fund ./ringleaf-*.tgz
 
-FROM node:26-bookworm-slim
+FROM node:26-trixie-slim
 COPY --from=build /opt/ringleaf /opt/ringleaf
 COPY --chown=1000:1000 main/scripts/container-entry.ts /opt/ringleaf/entry.mts
 # A new named volume inherits the owner and mode of its mount point.
