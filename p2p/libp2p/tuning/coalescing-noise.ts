@@ -1,10 +1,9 @@
 /**
- * Noise with coalesced writes. Stock Noise encrypts each muxer frame separately and writes its length and ciphertext
- * separately, which costs five socket writes per key read. Here everything the muxer sends in one turn is encrypted
- * together and written with the socket corked, so a turn is one write. The wire format is unchanged.
+ * Noise with coalesced writes. Stock Noise encrypts and writes each muxer frame separately. Here everything the muxer
+ * sends in one turn is encrypted together, so a turn is one write. The wire format is unchanged.
  *
- * This relies on private interfaces: the secured stream's `send` and `safeDispatchEvent`, and the connection's
- * `socket`. Each is feature-detected, with stock behaviour as the fallback. Pinned: @libp2p/noise 17, @libp2p/tcp 11.
+ * This relies on private interfaces: the secured stream's `send` and `safeDispatchEvent`. They are feature-detected,
+ * with stock behaviour as the fallback. Pinned: @libp2p/noise 17.
  */
 import type { ConnectionEncrypter, MessageStream, SecuredConnection } from '@libp2p/interface';
 import { noise } from '@libp2p/noise';
@@ -32,9 +31,8 @@ export function coalescingNoise(): Noise {
 }
 
 function joined<T>(raw: MessageStream, secured: SecuredConnection<T>): SecuredConnection<T> {
-  // The fast path already makes one write per event loop turn, so it needs no corking.
-  const cork = installFastPath(raw, secured.connection) ? NO_CORK : corkOf(raw);
-  if (canSignalDrain(secured.connection)) joinSends(secured.connection, cork);
+  installFastPath(raw, secured.connection);
+  if (canSignalDrain(secured.connection)) joinSends(secured.connection);
   return secured;
 }
 
@@ -46,7 +44,7 @@ function canSignalDrain(stream: MessageStream): stream is MessageStream & DrainS
   return 'safeDispatchEvent' in stream && typeof stream.safeDispatchEvent === 'function';
 }
 
-function joinSends(stream: MessageStream & DrainSignaller, cork: Cork): void {
+function joinSends(stream: MessageStream & DrainSignaller): void {
   const sendNow = stream.send.bind(stream);
   let pending = new Uint8ArrayList();
   let scheduled = false;
@@ -57,7 +55,6 @@ function joinSends(stream: MessageStream & DrainSignaller, cork: Cork): void {
     if (pending.byteLength === 0 || stream.status !== 'open') return;
     const batch = pending;
     pending = new Uint8ArrayList();
-    cork.begin();
     try {
       const canSendMore = sendNow(batch);
       // A full socket emits its own drain event later; otherwise we must emit it.
@@ -65,8 +62,6 @@ function joinSends(stream: MessageStream & DrainSignaller, cork: Cork): void {
       needsDrain = false;
     } catch (error) {
       stream.abort(error instanceof Error ? error : new Error(String(error)));
-    } finally {
-      cork.end();
     }
   };
 
@@ -80,29 +75,4 @@ function joinSends(stream: MessageStream & DrainSignaller, cork: Cork): void {
     needsDrain ||= pending.byteLength > PENDING_MAX_BYTES;
     return !needsDrain;
   };
-}
-
-interface Cork {
-  begin(): void;
-  end(): void;
-}
-
-const NO_CORK: Cork = { begin: () => undefined, end: () => undefined };
-
-function corkOf(raw: MessageStream): Cork {
-  const socket: unknown = 'socket' in raw ? raw.socket : undefined;
-  if (!isCorkable(socket)) return NO_CORK;
-  return {
-    begin: () => {
-      socket.cork();
-    },
-    end: () => {
-      socket.uncork();
-    },
-  };
-}
-
-function isCorkable(value: unknown): value is { cork(): void; uncork(): void } {
-  if (typeof value !== 'object' || value === null || !('cork' in value)) return false;
-  return typeof value.cork === 'function' && 'uncork' in value && typeof value.uncork === 'function';
 }
