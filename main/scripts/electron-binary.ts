@@ -12,7 +12,11 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { withLock } from './build-lock.ts';
 
+const PACKAGE = 'node_modules/electron';
+/** The installer writes this file after it has unpacked everything. */
+const COMPLETE_FILE = `${PACKAGE}/path.txt`;
 const STALL_MS = 30_000;
 const POLL_MS = 500;
 const RETRY_AFTER_MS = 10 * 60 * 1_000;
@@ -30,7 +34,7 @@ export type ElectronSearch =
 
 /** The path of the `electron` package's executable, which may not be downloaded yet. */
 export function electronPath(root: string): string {
-  const dist = process.env['ELECTRON_OVERRIDE_DIST_PATH'] ?? join(root, 'node_modules/electron/dist');
+  const dist = process.env['ELECTRON_OVERRIDE_DIST_PATH'] ?? join(root, PACKAGE, 'dist');
   if (process.platform === 'darwin') return join(dist, 'Electron.app/Contents/MacOS/Electron');
   return join(dist, process.platform === 'win32' ? 'electron.exe' : 'electron');
 }
@@ -38,20 +42,26 @@ export function electronPath(root: string): string {
 /** Downloads Electron on first use. A failure may take long, so it is remembered for a while under the same settings. */
 export async function findElectron(root: string): Promise<ElectronSearch> {
   const path = electronPath(root);
-  if (existsSync(path)) return { found: true, path };
-  const installer = join(root, 'node_modules/electron/install.js');
-  if (process.env['ELECTRON_OVERRIDE_DIST_PATH'] !== undefined || !existsSync(installer))
+  const isOverridden = process.env['ELECTRON_OVERRIDE_DIST_PATH'] !== undefined;
+  const isComplete = (): boolean => existsSync(path) && (isOverridden || existsSync(join(root, COMPLETE_FILE)));
+  if (isComplete()) return { found: true, path };
+  if (isOverridden || !existsSync(join(root, PACKAGE, 'install.js')))
     return { found: false, why: `Electron was not found at ${path}` };
-  const failureFile = join(root, FAILURE_FILE);
-  let error = recentError(failureFile);
-  if (error === undefined) {
-    console.error('Downloading Electron…');
-    error = await download(installer, join(root, '.cache'));
-    if (existsSync(path)) return { found: true, path };
-    writeFileSync(failureFile, `${settingsHash()}\n${error}`);
-  }
-  const advice = `Behind a proxy, set HTTPS_PROXY. To retry now, delete ${FAILURE_FILE}`;
-  return { found: false, why: `Electron could not be downloaded (${error}). ${advice}` };
+  mkdirSync(join(root, '.cache'), { recursive: true });
+  // Another process may be unpacking into the same folder.
+  return withLock(join(root, '.cache/electron.lock'), async (): Promise<ElectronSearch> => {
+    if (isComplete()) return { found: true, path };
+    const failureFile = join(root, FAILURE_FILE);
+    let error = recentError(failureFile);
+    if (error === undefined) {
+      console.error('Downloading Electron…');
+      error = await download(root);
+      if (isComplete()) return { found: true, path };
+      writeFileSync(failureFile, `${settingsHash()}\n${error}`);
+    }
+    const advice = `Behind a proxy, set HTTPS_PROXY. To retry now, delete ${FAILURE_FILE}`;
+    return { found: false, why: `Electron could not be downloaded (${error}). ${advice}` };
+  });
 }
 
 function recentError(failureFile: string): string | undefined {
@@ -71,9 +81,11 @@ function settingsHash(): string {
  * Aborts after `STALL_MS` without progress. There is no overall timeout, so slow connections work.
  * @returns The explanation in case Electron is still missing.
  */
-async function download(installer: string, cache: string): Promise<string> {
-  mkdirSync(cache, { recursive: true });
-  const folder = mkdtempSync(join(cache, 'electron-download-'));
+async function download(root: string): Promise<string> {
+  const installer = join(root, PACKAGE, 'install.js');
+  const dist = join(root, PACKAGE, 'dist');
+  for (const stale of [join(root, COMPLETE_FILE), dist]) rmSync(stale, { recursive: true, force: true });
+  const folder = mkdtempSync(join(root, '.cache/electron-download-'));
   // Without ELECTRON_GET_USE_PROXY, the installer ignores HTTPS_PROXY, HTTP_PROXY and NO_PROXY.
   const env = { ELECTRON_GET_USE_PROXY: '1', ...process.env, TMPDIR: folder, TEMP: folder, TMP: folder };
   const args = ['--import', `data:text/javascript,${encodeURIComponent(PRINT_CAUSE)}`, installer];
@@ -87,7 +99,8 @@ async function download(installer: string, cache: string): Promise<string> {
   let bytes = 0;
   for (let quietMs = 0; running && quietMs < STALL_MS; quietMs += POLL_MS) {
     await sleep(POLL_MS);
-    const now = bytesIn(folder);
+    // Unpacking counts as progress.
+    const now = bytesIn(folder) + bytesIn(dist);
     if (now !== bytes) quietMs = 0;
     bytes = now;
   }
@@ -98,6 +111,7 @@ async function download(installer: string, cache: string): Promise<string> {
 }
 
 function bytesIn(folder: string): number {
+  if (!existsSync(folder)) return 0;
   let bytes = 0;
   for (const name of readdirSync(folder, { recursive: true, encoding: 'utf8' })) {
     bytes += statSync(join(folder, name), { throwIfNoEntry: false })?.size ?? 0;
