@@ -59,6 +59,10 @@
 !macroend
 
 !macro customInstall
+  # Electron aborts if this folder inherits another program's AppContainer entry, as it can under %LOCALAPPDATA%, unless
+  # ALL APPLICATION PACKAGES may read it. Program Files grants the same.
+  nsExec::Exec `"$SYSDIR\icacls.exe" "$INSTDIR" /grant *S-1-15-2-1:(OI)(CI)(RX)`
+  Pop $0
   !insertmacro editPath ";$INSTDIR\bin"
   !insertmacro findFirewallRule
   ${If} $0 != 0

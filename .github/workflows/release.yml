@@ -85,6 +85,7 @@ jobs:
           Start-Process -Wait $installer -ArgumentList '/S', "/D=$folder"
           if (-not (Test-Rule)) { throw 'The firewall rule is missing.' }
           if (-not (Test-Command)) { throw 'The command is not on PATH.' }
+          if (-not ((icacls "$folder\icudtl.dat") -match 'ALL APPLICATION PACKAGES')) { throw 'The sandbox has no access.' }
           if (-not ((& "$folder\bin\ringleaf.cmd" --version) -match '\d+\.\d+')) { throw 'The command prints no version.' }
           node test/smoke.ts "$folder\Ringleaf.exe"
           Start-Process -Wait "$folder\Uninstall Ringleaf.exe" -ArgumentList '/S'

@@ -2,14 +2,13 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { messageOf } from '../shared/message-of.ts';
 import { build, DESKTOP_APP, PROJECT_ROOT } from './build.ts';
 import { findElectron } from './electron-binary.ts';
-import { diagnoseCrash } from './no-window.ts';
+import { diagnoseCrash, type ExitStatus, isCrash } from './no-window.ts';
 
 /** `npm start`: opens the desktop app, or the same window in a browser if Electron cannot run. */
-interface Exit {
-  readonly code: number | null;
-  readonly signal: NodeJS.Signals | null;
+interface Exit extends ExitStatus {
   readonly afterMs: number;
   /** The start of the process's stderr, if it was piped. */
   readonly errorOutput: string;
@@ -17,8 +16,6 @@ interface Exit {
 
 /** If Electron crashes this early, a library or its sandbox is missing. */
 const FAILED_START_MS = 5_000;
-const FATAL_SIGNALS: readonly unknown[] = ['SIGTRAP', 'SIGABRT', 'SIGSEGV', 'SIGILL'];
-const MISSING_LIBRARY_EXIT = 127;
 const ERROR_OUTPUT_CHARS_MAX = 16_384;
 /** Electron's helper processes may keep stderr open briefly after it exits. */
 const STDERR_CLOSE_MS = 1_000;
@@ -41,11 +38,15 @@ async function startDesktop(args: readonly string[]): Promise<number | string> {
   if (!electron.found) return electron.why;
   const asRoot = process.platform === 'linux' && process.getuid?.() === 0;
   if (asRoot) console.error('Running as root, so Electron starts without its sandbox (--no-sandbox).');
-  const exit = await run(electron.path, [...(asRoot ? ['--no-sandbox'] : []), DESKTOP_APP, ...args], 'pipe');
-  const died = FATAL_SIGNALS.includes(exit.signal) || exit.code === MISSING_LIBRARY_EXIT;
-  return died && exit.afterMs < FAILED_START_MS
-    ? diagnoseCrash(exit.errorOutput, join(dirname(electron.path), 'chrome-sandbox'))
-    : exitCodeOf(exit);
+  try {
+    const exit = await run(electron.path, [...(asRoot ? ['--no-sandbox'] : []), DESKTOP_APP, ...args], 'pipe');
+    return isCrash(exit) && exit.afterMs < FAILED_START_MS
+      ? diagnoseCrash(exit.errorOutput, dirname(electron.path))
+      : exitCodeOf(exit);
+  } catch (error) {
+    // For example, a policy of Windows blocks unsigned programs.
+    return `the system refused to run Electron (${messageOf(error)})`;
+  }
 }
 
 function hasDisplay(): boolean {
@@ -54,10 +55,11 @@ function hasDisplay(): boolean {
 }
 
 async function run(program: string, args: readonly string[], stderr: 'inherit' | 'pipe'): Promise<Exit> {
-  const startedAt = performance.now();
   const env = { ...process.env };
   delete env['ELECTRON_RUN_AS_NODE'];
   const child = spawn(program, args, { stdio: ['inherit', 'inherit', stderr], env });
+  // `spawn` blocks while a virus scanner reads the program.
+  const startedAt = performance.now();
   let errorOutput = '';
   child.stderr?.on('data', (chunk: Buffer) => {
     if (errorOutput.length < ERROR_OUTPUT_CHARS_MAX) errorOutput += String(chunk);
@@ -65,8 +67,8 @@ async function run(program: string, args: readonly string[], stderr: 'inherit' |
   });
   const pass = (signal: NodeJS.Signals): void => void child.kill(signal);
   process.on('SIGINT', pass).on('SIGTERM', pass);
-  const [code, signal] = (await once(child, 'exit')) as [number | null, NodeJS.Signals | null];
-  process.off('SIGINT', pass).off('SIGTERM', pass);
+  const exited = once(child, 'exit').finally(() => process.off('SIGINT', pass).off('SIGTERM', pass));
+  const [code, signal] = (await exited) as [number | null, NodeJS.Signals | null];
   const afterMs = performance.now() - startedAt;
   const { stderr: pipe } = child;
   if (pipe?.closed === false) await Promise.race([once(pipe, 'close'), sleep(STDERR_CLOSE_MS)]);

@@ -4,7 +4,7 @@
  * there.
  */
 import assert from 'node:assert/strict';
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -51,4 +51,16 @@ test('if Electron cannot start, the launcher explains and offers the browser', T
     assert.deepEqual(await exited, [0, null]);
     rmSync(dir, { recursive: true, force: true });
   }
+});
+
+test('if the system refuses to run Electron, the launcher explains and offers the browser', TIMEOUT, (t) => {
+  const dir = mkdtempSync(join(tmpdir(), 'ringleaf-no-window-'));
+  t.after(() => rmSync(dir, { recursive: true, force: true }));
+  writeFileSync(join(dir, 'electron'), '', { mode: 0o644 });
+  // The unknown option ends the browser's member before it starts.
+  const { stderr } = spawnSync(process.execPath, [join(PROJECT_ROOT, 'main/scripts/start.ts'), '--unknown'], {
+    env: { ...process.env, DISPLAY: ':0', ELECTRON_OVERRIDE_DIST_PATH: dir },
+    encoding: 'utf8',
+  });
+  assert.match(stderr, /instead of a window: the system refused to run Electron \(.*EACCES\)[^]*--unknown/);
 });
