@@ -5,24 +5,13 @@ import { t } from './messages.ts';
 import type { Phrase } from '../contract/phrase.ts';
 import { translate } from '../shared/i18n/translator.ts';
 
-/** The asynchronous calls of Electron's `safeStorage`. They also decrypt what the synchronous calls encrypted. */
-export interface AsyncEncryption {
-  isAsyncEncryptionAvailable(): Promise<boolean>;
+/** The parts of Electron's `safeStorage` that are used here. */
+export interface SafeStorage {
   encryptStringAsync(text: string): Promise<Buffer>;
   decryptStringAsync(sealed: Buffer): Promise<{ readonly result: string }>;
-}
-
-/** Electron 33 has only these calls. Electron 46 lacks them. */
-export interface SyncEncryption {
-  isEncryptionAvailable(): boolean;
-  encryptString(text: string): Buffer;
-  decryptString(sealed: Buffer): string;
-}
-
-export type SafeStorage = (AsyncEncryption | SyncEncryption) & {
   /** Linux only. Unlike the other calls, it never prompts the user. */
   getSelectedStorageBackend(): string;
-};
+}
 
 type NameId = 'keyring' | 'kwallet' | 'macKeychain' | 'windowsKeychain';
 
@@ -72,16 +61,14 @@ export class SystemKeychain {
       ({ type: 'keychain', id, refusal: verb === 'seal' ? translate(phrase) : phrase.text }) as const;
     const name = this.#name;
     if (name === undefined) return refusal(t.phrase('noKeychain'));
-    const denied = refusal(t.phrase('keychainDenied', { keychain: t.phrase(name) }));
+    const denied = { ...refusal(t.phrase('keychainDenied', { keychain: t.phrase(name) })), isLocked: true };
+    if (!(await this.#isUnlocked())) return denied;
     try {
-      const encryption = asyncEncryptionOf(this.#storage);
-      if (!(await encryption.isAsyncEncryptionAvailable())) return denied;
-      const done = await (verb === 'seal' ? this.#seal(encryption, bytes) : this.#open(encryption, bytes));
-      return { type: 'keychain', id, ...done };
+      return { type: 'keychain', id, ...(await (verb === 'seal' ? this.#seal(bytes) : this.#open(bytes))) };
     } catch (error) {
       if (error instanceof Error && error.message.includes(LOCKED)) return denied;
       // The text of the error may contain the secret.
-      return { type: 'keychain', id, refusal: verb === 'open' ? KEYCHAIN_FORGOT : t('keychainFailed') };
+      return { type: 'keychain', id, refusal: verb === 'open' ? KEYCHAIN_FORGOT : t('keychainUnreliable') };
     }
   }
 
@@ -92,33 +79,35 @@ export class SystemKeychain {
   }
 
   /**
+   * Whether Chromium has the keychain's key. It asks once in a process, so a dismissed prompt lasts until a restart.
+   * `isAsyncEncryptionAvailable()` is true even then, and on Linux decryption fails as it does with a wrong key.
+   */
+  async #isUnlocked(): Promise<boolean> {
+    try {
+      const probe = await this.#storage.encryptStringAsync('probe');
+      return this.#platform !== 'linux' || !probe.toString('latin1').startsWith(NO_PROTECTION);
+    } catch {
+      return false;
+    }
+  }
+
+  /**
    * Encrypts a secret and verifies that it decrypts, so that a keychain that loses secrets cannot lock the device out.
    */
-  async #seal(encryption: AsyncEncryption, secret: Uint8Array): Promise<Done> {
-    const sealed = await encryption.encryptStringAsync(textOf(secret));
-    const isFeigned =
-      this.#platform === 'linux' && sealed.subarray(0, NO_PROTECTION.length).toString('latin1') === NO_PROTECTION;
+  async #seal(secret: Uint8Array): Promise<Done> {
+    const sealed = await this.#storage.encryptStringAsync(textOf(secret));
     const isWhole =
       sealed.byteLength > 0 &&
       sealed.byteLength <= KEYCHAIN_SEALED_BYTES_MAX &&
-      (await encryption.decryptStringAsync(sealed)).result === textOf(secret);
-    return isFeigned || !isWhole ? { refusal: t('keychainUnreliable') } : { bytes: new Uint8Array(sealed) };
+      (await this.#storage.decryptStringAsync(sealed)).result === textOf(secret);
+    return isWhole ? { bytes: new Uint8Array(sealed) } : { refusal: t('keychainUnreliable') };
   }
 
-  async #open(encryption: AsyncEncryption, sealed: Uint8Array): Promise<Done> {
-    const { result } = await encryption.decryptStringAsync(Buffer.from(sealed));
+  async #open(sealed: Uint8Array): Promise<Done> {
+    const { result } = await this.#storage.decryptStringAsync(Buffer.from(sealed));
     const secret = new Uint8Array(Buffer.from(result, 'base64url'));
     return secret.byteLength === KEYCHAIN_SECRET_BYTES ? { bytes: secret } : { refusal: KEYCHAIN_FORGOT };
   }
-}
-
-function asyncEncryptionOf(storage: SafeStorage): AsyncEncryption {
-  if ('encryptStringAsync' in storage) return storage;
-  return {
-    isAsyncEncryptionAvailable: async () => storage.isEncryptionAvailable(),
-    encryptStringAsync: async (text) => storage.encryptString(text),
-    decryptStringAsync: async (sealed) => ({ result: storage.decryptString(sealed) }),
-  };
 }
 
 function textOf(secret: Uint8Array): string {

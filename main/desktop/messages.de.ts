@@ -144,9 +144,7 @@ export default {
     windowsKeychain: 'Windows-Datenschutz-API',
     noKeychain: 'In dieser Sitzung wurde kein Schlüsselbund gefunden.',
     keychainDenied:
-      'Kein Zugriff ({ $keychain }). Der Dienst ist gesperrt oder läuft nicht, oder der Zugriff wurde verweigert.',
-    keychainFailed:
-      'Der Schlüssel konnte nicht im Schlüsselbund gespeichert werden. Versuchen Sie es erneut oder verwenden Sie eine Passphrase.',
+      'Kein Zugriff ({ $keychain }). Der Dienst ist gesperrt oder läuft nicht, oder der Zugriff wurde verweigert. Entsperren Sie ihn, beenden Sie Ringleaf und öffnen Sie es erneut.',
     keychainUnreliable:
       'Der Schlüsselbund hat den Schlüssel nicht korrekt gespeichert. Verwenden Sie stattdessen eine Passphrase.',
 

@@ -144,8 +144,8 @@ export const t = translator('desktop', {
   macKeychain: 'the macOS keychain',
   windowsKeychain: 'Windows Data Protection',
   noKeychain: 'No keychain was found in this desktop session.',
-  keychainDenied: 'Couldn’t access { $keychain }. It’s locked or not running, or access was denied.',
-  keychainFailed: 'Couldn’t save the key to the keychain. Try again or use a passphrase.',
+  keychainDenied:
+    'Couldn’t access { $keychain }. It’s locked or not running, or access was denied. Unlock it, then quit and reopen Ringleaf.',
   keychainUnreliable: 'The keychain didn’t store the key correctly. Use a passphrase instead.',
 
   quitTitle: 'Quitting Ringleaf',

@@ -23,6 +23,12 @@ export interface Keychain {
 /** The message is shown to the user. */
 export class KeychainError extends Error {
   override readonly name = 'KeychainError';
+  readonly isLocked: boolean;
+
+  constructor(message: string, isLocked = false) {
+    super(message);
+    this.isLocked = isLocked;
+  }
 }
 
 export interface KeySources {
@@ -39,11 +45,11 @@ export function openersOf({ passphrase, keychain }: KeySources, dataDir: string,
     passphrase,
     keychain: async (sealed, wasWrong) => {
       if (keychain === undefined) throw new StartError(5, onlyTheDesktop(dataDir));
-      if (wasWrong) throw new StartError(5, refused(KEYCHAIN_FORGOT, dataDir, isEncrypted));
+      if (wasWrong) throw new StartError(5, refused(new KeychainError(KEYCHAIN_FORGOT), dataDir, isEncrypted));
       try {
         return await keychain.open(sealed);
       } catch (error) {
-        if (error instanceof KeychainError) throw new StartError(5, refused(error.message, dataDir, isEncrypted));
+        if (error instanceof KeychainError) throw new StartError(5, refused(error, dataDir, isEncrypted));
         throw error;
       }
     },
@@ -72,11 +78,10 @@ function onlyTheDesktop(dataDir: string): string {
 }
 
 /** The message has paragraphs because the safe mode page shows it. */
-function refused(why: string, dataDir: string, isEncrypted: boolean): string {
-  const cause = [
-    `Couldn't unlock this device's key with the keychain. ${why}`,
-    'Nothing was changed. Unlock or restore the keychain, then quit and reopen Ringleaf. Access stays denied until Ringleaf restarts.',
-  ];
+function refused({ message, isLocked }: KeychainError, dataDir: string, isEncrypted: boolean): string {
+  const failure = `Couldn't unlock this device's key with the keychain. ${message}`;
+  if (isLocked) return `${failure}\n\nNothing was changed.`;
+  const cause = [failure, 'Nothing was changed. Restore the keychain, then quit and reopen Ringleaf.'];
   const rejoin = [
     "If the keychain can't be restored, this device can rejoin the team and keep its data. Get an invite from another device, quit Ringleaf and run:",
     `ringleaf start --new-identity --data-dir ${shellWord(dataDir)} --join INVITE`,

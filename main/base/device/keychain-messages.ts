@@ -14,8 +14,8 @@ export interface KeychainRequest {
 
 export type KeychainResponse = { readonly type: 'keychain'; readonly id: number } & (
   | { readonly bytes: Uint8Array }
-  /** An error message for the user. */
-  | { readonly refusal: string }
+  /** An error message for the user. That of a locked keychain also says what to do. */
+  | { readonly refusal: string; readonly isLocked?: boolean }
 );
 
 /** The error for a keychain that returns the wrong key. Shared, because both processes can detect this failure. */
@@ -31,7 +31,10 @@ const refusal = v.pipe(
   v.transform((text) => text.slice(0, REFUSAL_CHARS_MAX)),
 );
 export const keychainRequest = v.object({ ...head, verb: v.picklist(['seal', 'open']), bytes });
-const response = v.union([v.object({ ...head, refusal }), v.object({ ...head, bytes })]);
+const response = v.union([
+  v.object({ ...head, refusal, isLocked: v.exactOptional(v.boolean()) }),
+  v.object({ ...head, bytes }),
+]);
 
 /** Validates a response from the other process. Returns `null` for any other message. */
 export function parseKeychainResponse(raw: unknown): KeychainResponse | null {

@@ -26,7 +26,7 @@ export class KeychainProxy implements Keychain {
     if (answer === null || asked === undefined) return;
     this.#asked.delete(answer.id);
     if ('bytes' in answer) asked.resolve(answer.bytes);
-    else asked.reject(new KeychainError(answer.refusal));
+    else asked.reject(new KeychainError(answer.refusal, answer.isLocked));
   }
 
   #ask(verb: KeychainRequest['verb'], bytes: Uint8Array): Promise<Uint8Array> {

@@ -1,5 +1,4 @@
 import type { SafeStorage } from 'electron';
-import type { SyncEncryption } from '../../../main/desktop/keychain.ts';
 
 declare global {
   /** The secrets passed to the fake keychain for encryption. */
@@ -13,25 +12,19 @@ declare global {
 export function installFakeKeychain({ safeStorage }: { readonly safeStorage: object }, keyring: string): void {
   globalThis.secretsSealed = [];
   const reversed = (text: string): string => [...text].reverse().join('');
-  const encryptString = (text: string): Buffer => {
-    globalThis.secretsSealed?.push(text);
-    return Buffer.from(`v11${keyring}|${reversed(text)}`);
-  };
-  const decryptString = (sealed: Buffer): string => {
-    const [by = '', text = ''] = sealed.toString().slice(3).split('|');
-    if (by !== keyring) throw new Error('Error while decrypting the ciphertext provided to safeStorage.decryptString.');
-    return reversed(text);
-  };
   // The type demands each call that a later Electron adds.
-  const fake: Omit<SafeStorage, 'setUsePlainTextEncryption'> & SyncEncryption = {
+  const fake: Omit<SafeStorage, 'setUsePlainTextEncryption'> = {
     getSelectedStorageBackend: () => 'gnome_libsecret',
-    isEncryptionAvailable: () => true,
-    encryptString,
-    decryptString,
     isAsyncEncryptionAvailable: async () => true,
-    encryptStringAsync: async (text) => encryptString(text),
-    decryptStringAsync: async (sealed) => ({ result: decryptString(sealed), shouldReEncrypt: false }),
+    encryptStringAsync: async (text) => {
+      if (text !== 'probe') globalThis.secretsSealed?.push(text);
+      return Buffer.from(`v11${keyring}|${reversed(text)}`);
+    },
+    decryptStringAsync: async (sealed) => {
+      const [by = '', text = ''] = sealed.toString().slice(3).split('|');
+      if (by !== keyring) throw new Error('Error while decrypting the ciphertext.');
+      return { result: reversed(text), shouldReEncrypt: false };
+    },
   };
-  // The app chooses its calls by those that this Electron has.
-  Object.assign(safeStorage, Object.fromEntries(Object.entries(fake).filter(([name]) => name in safeStorage)));
+  Object.assign(safeStorage, fake);
 }

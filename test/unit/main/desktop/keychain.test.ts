@@ -5,7 +5,7 @@ import { parseOrNull } from '../../../../main/base/formats/parse.ts';
 import { type SafeStorage, SystemKeychain } from '../../../../main/desktop/keychain.ts';
 import { KeychainProxy } from '../../../../main/base/device/keychain-proxy.ts';
 import { parseKeychainResponse, keychainRequest } from '../../../../main/base/device/keychain-messages.ts';
-import { installFakeKeychain } from '../../../e2e/desktop/fake-keychain.ts';
+import { openersOf } from '../../../../main/base/device/key-secrets.ts';
 import { FakeSafeStorage } from './fake-safe-storage.ts';
 
 const SECRET = Uint8Array.from({ length: 32 }, (_, at) => 255 - at);
@@ -27,47 +27,10 @@ test('SC-17 the keychain opens what it sealed, also after a restart', async () =
     ['darwin', ''],
     ['win32', ''],
   ] as const) {
-    const storage = Object.assign(new FakeSafeStorage(), { backend, mark: platform === 'linux' ? 'v11' : 'v10' });
+    const storage = Object.assign(new FakeSafeStorage(platform), { backend });
     const sealed = await started(storage, platform).seal(SECRET);
     assert.equal(Buffer.from(sealed).includes(Buffer.from(SECRET)), false);
     assert.deepEqual(await started(storage, platform).open(sealed), SECRET, platform);
-  }
-});
-
-test('SC-17 the asynchronous calls open a synchronously sealed secret', async () => {
-  const keyring = new FakeSafeStorage();
-  const current: SafeStorage = {
-    getSelectedStorageBackend: () => keyring.backend,
-    isAsyncEncryptionAvailable: async () => true,
-    encryptStringAsync: async (text) => keyring.encryptString(text),
-    decryptStringAsync: async (sealed) => {
-      if (!keyring.isAvailable)
-        throw new Error('safeStorage.decryptStringAsync is temporarily unavailable. Please try again.');
-      return { result: keyring.decryptString(sealed) };
-    },
-  };
-  const sealed = keyring.encryptString(Buffer.from(SECRET).toString('base64url'));
-  assert.deepEqual(await started(current).open(sealed), SECRET);
-  assert.deepEqual(await started(keyring).open(await started(current).seal(SECRET)), SECRET);
-  keyring.isAvailable = false;
-  await assert.rejects(started(current).open(sealed), /Couldn’t access .*It’s locked/);
-});
-
-test('the desktop tests’ keychain replaces the calls of Electron 33 and 45', async () => {
-  const real = (): never => assert.fail('the real keychain was used');
-  const older = {
-    getSelectedStorageBackend: real,
-    isEncryptionAvailable: real,
-    encryptString: real,
-    decryptString: real,
-  };
-  const newer = { ...older, isAsyncEncryptionAvailable: real, encryptStringAsync: real, decryptStringAsync: real };
-  for (const safeStorage of [older, newer]) {
-    installFakeKeychain({ safeStorage }, 'ada-1');
-    const sealed = await started(safeStorage).seal(SECRET);
-    assert.deepEqual(await started(safeStorage).open(sealed), SECRET);
-    installFakeKeychain({ safeStorage }, 'ada-2');
-    await assert.rejects(started(safeStorage).open(sealed), /has a different key/);
   }
 });
 
@@ -90,47 +53,54 @@ test('checking availability does not access the keychain', () => {
   assert.equal(storage.asked, 0);
 });
 
-test('a locked keychain and a reset one give different errors', async () => {
-  const storage = new FakeSafeStorage();
-  const sealed = await started(storage).seal(SECRET);
-  storage.isAvailable = false;
-  const denied = { name: 'KeychainError', message: /Couldn’t access .*locked or not running/ };
-  await assert.rejects(started(storage).open(sealed), denied);
-  await assert.rejects(started(storage).seal(SECRET), denied);
-  storage.isAvailable = true;
-  assert.deepEqual(await started(storage).open(sealed), SECRET);
-  for (const keyring of ['ada-2', 'ben-1']) {
-    storage.keyring = keyring;
-    await assert.rejects(started(storage).open(sealed), {
-      name: 'KeychainError',
-      message: /has a different key\. .*been reset.*another account/,
-    });
+test('a locked keychain asks to be unlocked, and is not reported as reset', async () => {
+  const passphrase = (): never => assert.fail();
+  for (const platform of ['linux', 'darwin']) {
+    const storage = new FakeSafeStorage(platform);
+    const keychain = started(storage, platform);
+    const sealed = await keychain.seal(SECRET);
+    storage.isLocked = true;
+    const isAdvised = ({ message }: Error): boolean => {
+      assert.match(message, /It’s locked or not running.* Unlock it, then quit and reopen Ringleaf\./);
+      assert.doesNotMatch(message, /reset|new-identity/);
+      return true;
+    };
+    await assert.rejects(openersOf({ passphrase, keychain }, '/data').keychain(sealed, false), isAdvised);
+    await assert.rejects(keychain.seal(SECRET), isAdvised);
+    storage.isLocked = false;
+    assert.deepEqual(await keychain.open(sealed), SECRET);
+    storage.decryptStringAsync = () => Promise.reject(new Error('decryptStringAsync is temporarily unavailable.'));
+    await assert.rejects(keychain.open(sealed), isAdvised);
   }
 });
 
+test('a keychain with another key is reported as reset', async () => {
+  const storage = new FakeSafeStorage();
+  const sealed = await started(storage).seal(SECRET);
+  storage.keyring = 'ada-2';
+  await assert.rejects(started(storage).open(sealed), {
+    name: 'KeychainError',
+    message: /has a different key\. .*been reset.*another account/,
+  });
+});
+
 test('a keychain that loses secrets is not used', async () => {
-  const forgetful = new (class extends FakeSafeStorage {
-    override decryptString(): string {
-      return 'something else';
-    }
-  })();
-  const plain = Object.assign(new FakeSafeStorage(), { mark: 'v10' });
-  for (const storage of [forgetful, plain])
-    await assert.rejects(started(storage).seal(SECRET), /didn’t store the key correctly/);
+  const forgetful = Object.assign(new FakeSafeStorage(), {
+    decryptStringAsync: async () => ({ result: 'something else' }),
+  });
+  await assert.rejects(started(forgetful).seal(SECRET), /didn’t store the key correctly/);
   await assert.rejects(
     started(forgetful).open(SECRET),
     /has a different key/,
     'a secret of the wrong length must be rejected',
   );
+  const text = Buffer.from(SECRET).toString('base64url');
   const failing = Object.assign(new FakeSafeStorage(), {
-    encryptString: (text: string) => {
-      throw new Error(`cannot take ${text}`);
-    },
+    decryptStringAsync: () => Promise.reject(new Error(`cannot return ${text}`)),
   });
   await assert.rejects(
     started(failing).seal(SECRET),
-    ({ message }: Error) =>
-      !message.includes(Buffer.from(SECRET).toString('base64url')) && /Couldn’t save the key/.test(message),
+    ({ message }: Error) => !message.includes(text) && /didn’t store the key correctly/.test(message),
   );
 });
 
