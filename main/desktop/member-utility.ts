@@ -1,12 +1,16 @@
 import { existsSync, rmSync } from 'node:fs';
 import { type MessagePortMain, utilityProcess } from 'electron';
+import * as v from 'valibot';
 import { APP_VARIABLE } from '../base/device/own-command.ts';
+import { parseJsonOrNull } from '../base/formats/parse.ts';
 import type { LinkPort } from './member-link.ts';
 import type { MemberEvents, MemberProcess } from './member-host.ts';
 
 /** Windows offers to kill a program that has not answered the end of the session within 5 s. */
 const STOP_SYNC_MAX_MS = 4_000;
 const STOP_SYNC_POLL_MS = 10;
+/** Node's diagnostic report also lists the environment and the arguments, which may hold a passphrase or an invite. */
+const reportSchema = v.object({ header: v.object({ event: v.string() }) });
 
 export interface UtilityMember extends MemberProcess<MessagePortMain> {
   /**
@@ -22,6 +26,8 @@ export interface MemberEntry {
   readonly args: readonly string[];
   /** Receives the member's stdout and stderr, which mostly contain its log. */
   readonly onOutput: (text: string) => void;
+  /** Called when V8 ends the member. Its exit is reported afterwards. */
+  readonly onFatalError: (facts: { readonly location: string; readonly reason: string | undefined }) => void;
 }
 
 /** Starts the member in a utility process, isolated from the window and the main process. */
@@ -37,6 +43,10 @@ export function spawnMember(entry: MemberEntry, events: MemberEvents): UtilityMe
     stream?.on('data', (bytes: Buffer) => entry.onOutput(bytes.toString('utf8')));
   let running = true;
   child.on('message', events.onMessage);
+  // Without a listener, this event would throw, and Electron would show its own dialog.
+  child.on('error', (_type, location, report) =>
+    entry.onFatalError({ location, reason: parseJsonOrNull(reportSchema, report)?.header.event }),
+  );
   child.on('exit', (code) => {
     running = false;
     events.onExit(code);
