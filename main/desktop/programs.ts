@@ -24,16 +24,12 @@ export async function openWithProgram(path: string, { open, showInFolder }: Prog
   if (!OPENED.has(extname(path).toLowerCase()) || (await open(path)) !== '') showInFolder(path);
 }
 
-/**
- * Opens a file or folder on Linux. `xdg-open` can run as long as the program does, and `shell.openPath` would block the
- * main process meanwhile.
- */
+/** Opens a file or folder on Linux, where `shell.openPath` reports success even if no program opens the file. */
 export function xdgOpen(path: string): Promise<string> {
-  const { ORIGINAL_XDG_CURRENT_DESKTOP: desktop, ...env } = process.env;
   const child = spawn('xdg-open', [path], {
     cwd: dirname(path),
-    // Electron may have changed the desktop's name. `MM_NOTTTY` tells mailcap that there is no terminal.
-    env: { ...env, ...(desktop !== undefined && { XDG_CURRENT_DESKTOP: desktop }), MM_NOTTTY: '1' },
+    // This tells mailcap that there is no terminal.
+    env: { ...process.env, MM_NOTTTY: '1' },
     detached: true,
     stdio: 'ignore',
   });

@@ -8,7 +8,7 @@ const AFTER_EXIT = 'for _ in $(seq 300); do kill -0 "$0" || break; sleep 0.1; do
 
 /**
  * Starts the app again after this process, which must be about to exit. On Linux, `app.relaunch()` sets `no_new_privs`
- * (electron/electron#41463), under which Chromium's setuid sandbox cannot start.
+ * (electron/electron#41463, still so in Electron 46), under which Chromium's setuid sandbox cannot start.
  */
 export function relaunch(args: string[]): void {
   if (process.platform !== 'linux') return app.relaunch({ args });
