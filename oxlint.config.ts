@@ -81,6 +81,7 @@ const REAL_TIME = [
   'main/data/search/index-thread.ts',
   'main/exchange/imports/read-worker.ts',
   // They keep the process alive, end it, or measure its heap and event loop.
+  'main/base/runtime/thread-load.ts',
   'main/server/member/{heap,start,utility}.ts',
   'main/server/status/metrics.ts',
   // They time out and ping sockets.

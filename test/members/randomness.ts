@@ -5,8 +5,8 @@ import sqlite from 'node-sqlite3-wasm';
 import type { SeededRandom } from '../sim/world/random.ts';
 
 const REAL = { randomBytes: crypto.randomBytes, randomUUID: crypto.randomUUID, randomFillSync: crypto.randomFillSync };
-/** The real load of the event loop depends on the machine, and decides when the search index catches up. */
-const BUSY_LOOP = { eventLoopUtilization: () => ({ idle: 0, active: 1, utilization: 1 }) };
+const threadCpuUsage = process.threadCpuUsage.bind(process);
+const HOUR_US = 3_600e6;
 
 // SQLite seeds its generator once in a process, which would take random numbers only from the first run.
 const database = new sqlite.Database();
@@ -24,12 +24,14 @@ export function replaceRandomness(random: SeededRandom): () => void {
   const randomUUID = (): string => [4, 2, 2, 2, 6].map((size) => randomBytes(size).toString('hex')).join('-');
   Object.assign(crypto, { randomBytes, randomUUID, randomFillSync: fill });
   Object.assign(globalThis.crypto, { getRandomValues: fill });
-  Object.assign(performance, BUSY_LOOP);
+  // The real load depends on the machine, and decides when the search index catches up. This thread is always busy.
+  let user = threadCpuUsage().user;
+  process.threadCpuUsage = () => ({ user: (user += HOUR_US), system: 0 });
   syncBuiltinESMExports();
   return () => {
     Object.assign(crypto, REAL);
     Reflect.deleteProperty(globalThis.crypto, 'getRandomValues');
-    Reflect.deleteProperty(performance, 'eventLoopUtilization');
+    process.threadCpuUsage = threadCpuUsage;
     syncBuiltinESMExports();
   };
 }

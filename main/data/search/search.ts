@@ -1,6 +1,5 @@
 /** Full-text search over the records on this device. */
 import { dirname } from 'node:path';
-import { performance } from 'node:perf_hooks';
 import { CorruptRecordError, IDS_BUCKET, keyRef, storedValues, type StoredValue } from '../../../p2p/index.ts';
 import { toIso } from '../../base/engine/outcomes.ts';
 import { ApiError } from '../../contract/api-error.ts';
@@ -9,6 +8,7 @@ import { fileFactsOf } from '../../base/formats/manifest.ts';
 import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
+import { watchThreadLoad } from '../../base/runtime/thread-load.ts';
 import { looseQueryOf } from '../../shared/search/loose.ts';
 import { splitQueryWords } from '../../shared/search/words.ts';
 import { stillIndexing } from '../index-queries/still-indexing.ts';
@@ -111,7 +111,7 @@ export interface SearchInit {
   readonly use?: IndexUse;
 }
 
-/** Indexing is deferred while event loop utilization exceeds this. */
+/** Indexing is deferred while the main thread uses more than this share of a core. */
 const BUSY_SHARE = 0.2;
 const CATCH_UP_POLL_MS = 20;
 /** With the wait for the other owners, a request still ends before a client takes the member for hung. */
@@ -196,6 +196,7 @@ function openIndexOf(
   const thread = startIndex({ file, secret: scope.files.key?.secret }, () => follower.compareAgain());
   const index = gated(thread, () => removed);
   scope.onStop(() => index.close().catch(() => undefined));
+  const readLoad = watchThreadLoad();
   const follower: SearchIndexFollower = new SearchIndexFollower(scope, {
     store,
     index,
@@ -208,7 +209,7 @@ function openIndexOf(
       obtainText: (name, value, waitedMs, signal) =>
         documents.obtainText(name, value, isBuilding() ? Infinity : waitedMs, signal),
     },
-    isBusy: loopWatch(),
+    isBusy: () => readLoad() > BUSY_SHARE,
   });
   if (switches !== undefined) scope.onStop(switches.onChange(() => follower.compareAgain()));
 
@@ -330,17 +331,6 @@ function gated<Calls extends Readonly<Record<keyof Calls, (...args: never[]) => 
     (...args: never[]) => gate().then(() => calls[name](...args)),
   ]);
   return Object.fromEntries(entries) as Calls;
-}
-
-/** Returns a function that reports whether the event loop was busy since its previous call. */
-function loopWatch(): () => boolean {
-  let last = performance.eventLoopUtilization();
-  return () => {
-    const now = performance.eventLoopUtilization();
-    const { utilization } = performance.eventLoopUtilization(now, last);
-    last = now;
-    return utilization > BUSY_SHARE;
-  };
 }
 
 type Stored = KeyName & { readonly stored: readonly StoredValue[] };

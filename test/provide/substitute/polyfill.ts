@@ -22,13 +22,13 @@ import 'core-js/es/typed-array/from-hex.js';
 import 'core-js/es/typed-array/to-base64.js';
 import 'core-js/es/typed-array/to-hex.js';
 import 'core-js/es/weak-map/index.js';
+import { readFileSync } from 'node:fs';
 import module from 'node:module';
 import { isMainThread } from 'node:worker_threads';
 import type { SafeStorage } from 'electron';
 
 /** The calls of the substitute's `safeStorage`, which Electron 46 has replaced. */
 interface SyncStorage {
-  isEncryptionAvailable(): boolean;
   encryptString(text: string): Buffer;
   decryptString(sealed: Buffer): string;
 }
@@ -36,10 +36,16 @@ interface SyncStorage {
 // Without a cache, a start is only slower.
 module.enableCompileCache = () => ({ status: 0 });
 
+// After the thread's name, the 12th and 13th fields count its CPU time in ticks of 10 ms.
+process.threadCpuUsage = () => {
+  const stat = readFileSync('/proc/thread-self/stat', 'latin1');
+  const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
+  return { user: Number(fields[11]) * 10_000, system: Number(fields[12]) * 10_000 };
+};
+
 if (process.type === 'browser' && isMainThread) {
   const { safeStorage } = module.createRequire(import.meta.url)('electron') as { safeStorage: SyncStorage };
   Object.assign(safeStorage, {
-    isAsyncEncryptionAvailable: async () => safeStorage.isEncryptionAvailable(),
     encryptStringAsync: async (text) => safeStorage.encryptString(text),
     decryptStringAsync: async (sealed) => ({ result: safeStorage.decryptString(sealed), shouldReEncrypt: false }),
   } satisfies Partial<SafeStorage>);
