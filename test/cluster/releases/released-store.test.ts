@@ -4,14 +4,15 @@ import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, realpathSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { test, type TestContext } from 'node:test';
+import { after, test, type TestContext } from 'node:test';
 import { relocateMirror } from '../../relocate-mirror.ts';
 import { differences } from '../../replay/compare.ts';
+import { HostedMembers, type ServedMember } from '../../replay/hosted-members.ts';
 import type { Json } from '../../replay/normalize.ts';
+import { eventually } from '../../replay/polling.ts';
 import { run } from '../../unit/main/cli/fake-member.ts';
 import { partFilesOf } from '../../unit/storage/parts/part-samples.ts';
 import { protectKey, setEncryption } from '../harness/encryption-steps.ts';
-import { soon, type RunningMember } from '../harness/member-harness.ts';
 import { ReleasedFolder, type Exchange, type Expected, type MirrorStep } from './released-folder.ts';
 
 /** The recorded exports leave out these buckets and the internal ones. Other answers cover their content. */
@@ -28,12 +29,8 @@ const CORRECTIONS: Readonly<Record<string, Partial<Exchange>>> = {
   },
 };
 
-/** The folders whose archive has a mirror. */
-const MIRRORED: readonly string[] = ['ef85be6e', 'e0e8b487', '078ea04b'];
-
-const sha256 = (bytes: Uint8Array): string => createHash('sha256').update(bytes).digest('hex');
-
-for (const release of [
+/** The commits of the releases from 0.1 on. */
+const RELEASES: readonly string[] = [
   '4a5ccde',
   '8983cfe2',
   'b48c349a',
@@ -45,40 +42,42 @@ for (const release of [
   'ef85be6e',
   'e0e8b487',
   '078ea04b',
-]) {
-  test(`ST-129 a data folder from release ${release} opens without loss`, (t) => opensWithoutLoss(t, release));
+];
+
+/** The folders whose archive has a mirror. */
+const MIRRORED: readonly string[] = ['ef85be6e', 'e0e8b487', '078ea04b'];
+
+const host = new HostedMembers();
+after(() => host.close());
+
+const sha256 = (bytes: Uint8Array): string => createHash('sha256').update(bytes).digest('hex');
+
+for (const release of RELEASES) {
+  test(`ST-129 a data folder from release ${release} opens without loss`, (t) =>
+    opensWithoutLoss(t, release, ['upgrade', 'open']));
 
   // @tier full
-  test(`a data folder from release ${release} is encrypted and decrypted without loss`, (t) =>
-    opensWithoutLoss(t, release, ['encrypt', 'open', 'decrypt']));
+  test(`a copy of the folder of release ${release} is opened, encrypted and decrypted without loss`, (t) =>
+    opensWithoutLoss(t, release, ['open', 'encrypt', 'open', 'decrypt']));
 }
 
 test('the contexts, write ids and undo of 0.4 work in an encrypted folder', (t) =>
   opensWithoutLoss(t, 'd6e6b334', ['encrypt', 'open']));
 
 test('an encrypted folder of 0.5 opens without loss by its passphrase, and by its unlock words', (t) =>
-  opensWithoutLoss(t, 'b5f3b76e-encrypted', ['open', 'recover']));
+  opensWithoutLoss(t, 'b5f3b76e-encrypted', ['upgrade', 'recover']));
 
-for (const name of [
-  'b5f3b76e',
-  'b5f3b76e-encrypted',
-  'fcc70895',
-  'b900e349',
-  '3da84f3d',
-  'ef85be6e',
-  'e0e8b487',
-  '078ea04b',
-])
-  test(`a cursor of the change feed stays valid when the folder ${name} is upgraded in place`, async (t) => {
-    const folder = await ReleasedFolder.unpack(t, name);
-    const { bucket, cursor, changes } = folder.expected.feed ?? assert.fail('the fixture has no cursor');
-    await folder.markAsOriginal();
-    await folder.run((member) => assertAnswers(member, [changesAfter(bucket, cursor, 200, { changes, more: false })]));
+test('`ringleaf start` serves a copy of the latest release’s folder at its first start', async (t) => {
+  const folder = await ReleasedFolder.unpack(t, RELEASES.at(-1)!);
+  await folder.run(async (member) => {
+    await assertRecords(member, folder);
+    await assertFeedOfCopy(member, folder.expected.feed ?? assert.fail('the fixture has no cursor'));
   });
+});
 
 for (const name of MIRRORED)
   test(`the mirror of the folder ${name} keeps its locks, dates and databases after an upgrade`, async (t) => {
-    const folder = await ReleasedFolder.unpack(t, name);
+    const folder = await ReleasedFolder.unpack(t, name, host);
     const { bucket, steps, ...mirror } = folder.expected.mirror ?? assert.fail('the fixture has no mirror');
     let dir = realpathSync.native(join(folder.root, mirror.dir));
     await folder.markAsOriginal();
@@ -96,21 +95,22 @@ for (const name of MIRRORED)
           ]);
         }
         await assertAnswers(member, step.asks);
-        await soon(async () => assertFiles(dir, step));
+        await eventually(async () => assertFiles(dir, step));
       }
     });
   });
 
 /**
- * @param starts What each start does before the comparison. The second start reads the tables that the first built from
- * the log, and compacts the old ones. Only the last start writes.
+ * @param starts What each start does before the comparison. A second start reads the tables that the first built from
+ * the log, and compacts the old ones. Only the last start writes. `upgrade` opens the folder in place instead of as a
+ * copy, and compares only the change feed.
  */
 async function opensWithoutLoss(
   t: TestContext,
   name: string,
-  starts: readonly ('open' | 'encrypt' | 'decrypt' | 'recover')[] = ['open', 'open'],
+  starts: readonly ('upgrade' | 'open' | 'encrypt' | 'decrypt' | 'recover')[],
 ): Promise<void> {
-  const folder = await ReleasedFolder.unpack(t, name);
+  const folder = await ReleasedFolder.unpack(t, name, host);
   const { backup, dated, asks = [], job, feed, file, teams, mirror, encryption, ...others } = folder.expected;
   assert.deepEqual(Object.keys(others), ['export', 'history', 'base', 'context'], 'a section has no check');
   assert.equal(mirror !== undefined, MIRRORED.includes(name), 'the mirror has no check');
@@ -120,19 +120,24 @@ async function opensWithoutLoss(
   }));
   const firstWrite = exchanges.findIndex(({ method }) => method !== 'GET');
   if (backup !== undefined && !starts.includes('encrypt')) await restoresBackup(folder, backup);
+  const isCopy = !starts.includes('upgrade');
+  if (!isCopy) await folder.markAsOriginal();
   const memberIds = new Set<string>();
   for (const [start, step] of starts.entries()) {
     const isLast = start === starts.length - 1;
-    if (step === 'recover') await folder.recover(encryption?.words);
+    if (step === 'recover') await folder.recover();
     await folder.run(async (member) => {
       memberIds.add(member.memberId);
+      if (feed !== undefined && !isCopy) await assertFeed(member, feed);
+      if (step === 'upgrade') return;
       if (step === 'encrypt') await protectKey(member);
       if (step === 'encrypt' || step === 'decrypt') await setEncryption(member, step === 'encrypt');
       await assertRecords(member, folder);
+      await assertFilesAreReadable(member);
       if (file !== undefined) await assertFile(member, file);
       if (teams !== undefined) await assertFurtherTeam(member, teams);
       await assertAnswers(member, isLast ? exchanges : exchanges.slice(0, firstWrite));
-      if (feed !== undefined && isLast) await assertFeedOfCopy(member, feed);
+      if (feed !== undefined && isCopy && isLast) await assertFeedOfCopy(member, feed);
     });
   }
   assert.equal(memberIds.size, 1);
@@ -144,7 +149,7 @@ function restoresBackup(folder: ReleasedFolder, { file, asks }: NonNullable<Expe
   return folder.runNewTeam((member) => assertAnswers(member, [restore, ...asks]));
 }
 
-async function assertRecords(member: RunningMember, { expected, machine }: ReleasedFolder): Promise<void> {
+async function assertRecords(member: ServedMember, { expected, machine }: ReleasedFolder): Promise<void> {
   const recorded = JSON.stringify(expected.export);
   // Exports have origins since 0.4, and the names of authors since 0.11.
   const laterFields = ['record', 'authors'].filter((name) => !recorded.includes(`"${name}":`));
@@ -175,18 +180,27 @@ async function assertRecords(member: RunningMember, { expected, machine }: Relea
   assert.deepEqual([conflict.base.value, conflict.context], [expected.base, expected.context]);
 }
 
-async function assertFile(member: RunningMember, file: NonNullable<Expected['file']>): Promise<void> {
+/** The status names each job and each file of settings that the member cannot read. */
+async function assertFilesAreReadable(member: ServedMember): Promise<void> {
+  const { warnings } = (await member.ask('GET', '/v1/status')).json() as { warnings: string[] };
+  assert.deepEqual(
+    warnings.filter((warning) => warning.includes(member.dataDir)),
+    [],
+  );
+}
+
+async function assertFile(member: ServedMember, file: NonNullable<Expected['file']>): Promise<void> {
   for (const [dot, hash] of Object.entries(file.sha256ByVersion)) {
     const path = `/v1/buckets/${file.bucket}/keys/${file.key}?version=${encodeURIComponent(dot)}`;
     assert.equal(sha256((await member.ask('GET', path)).bytes), hash);
   }
   // The second start reads the parts from their files.
-  await soon(async () => assert.ok(partFilesOf(join(member.dataDir, 'store')).length >= 4));
+  await eventually(async () => assert.ok(partFilesOf(join(member.dataDir, 'store')).length >= 4));
 }
 
-async function assertFurtherTeam(member: RunningMember, { team, command, out }: NonNullable<Expected['teams']>) {
+async function assertFurtherTeam(member: ServedMember, { team, command, out }: NonNullable<Expected['teams']>) {
   for (const name of team)
-    await soon(async () => assert.equal((await run(member.dataDir, ...command, '--team', name)).out, out, name));
+    await eventually(async () => assert.equal((await run(member.dataDir, ...command, '--team', name)).out, out, name));
 }
 
 /** Files are dated by the member's clock, because a mirror releases a lock file that is older than the boot. */
@@ -209,8 +223,12 @@ function assertFiles(dir: string, { files = {}, sha256: hashes = {} }: MirrorSte
   for (const [name, hash] of Object.entries(hashes)) assert.equal(sha256(readFileSync(join(dir, name))), hash, name);
 }
 
+function assertFeed(member: ServedMember, { bucket, cursor, changes }: NonNullable<Expected['feed']>): Promise<void> {
+  return assertAnswers(member, [changesAfter(bucket, cursor, 200, { changes, more: false })]);
+}
+
 /** An unpacked folder is a copy, which refuses the release's cursor and issues new ones. */
-async function assertFeedOfCopy(member: RunningMember, { bucket, cursor }: NonNullable<Expected['feed']>) {
+async function assertFeedOfCopy(member: ServedMember, { bucket, cursor }: NonNullable<Expected['feed']>) {
   const expired = changesAfter(bucket, cursor, 410, { code: 'CURSOR_EXPIRED' });
   await assertAnswers(member, [expired]);
   const now: string = (await member.ask('GET', `/v1/changes?bucket=${bucket}&since=now`)).json().cursor;
@@ -225,7 +243,7 @@ function changesAfter(bucket: string, cursor: string, status: number, answer: Js
   return { method: 'GET', path: `/v1/changes?bucket=${bucket}&since=${cursor}`, status, answer };
 }
 
-async function assertAnswers(member: RunningMember, exchanges: readonly Exchange[]): Promise<void> {
+async function assertAnswers(member: ServedMember, exchanges: readonly Exchange[]): Promise<void> {
   for (const { method, path, headers, json, body = JSON.stringify(json), ...expected } of exchanges) {
     const check = async (): Promise<void> => {
       const isBytes = expected.sha256 !== undefined;
@@ -245,6 +263,6 @@ async function assertAnswers(member: RunningMember, exchanges: readonly Exchange
       assert.deepEqual(differences(expected, actual), [], `${method} ${path}: ${got.text.slice(0, 2_000)}`);
     };
     // The search index and the following of moves catch up in the background.
-    await (method === 'GET' ? soon(check) : check());
+    await (method === 'GET' ? eventually(check) : check());
   }
 }
