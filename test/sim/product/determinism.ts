@@ -62,6 +62,11 @@ async function open(path: string, flags: string | number = 'r', mode?: number) {
     (name: string) =>
     (...args: unknown[]) =>
       inTurn(name, fd, ...args);
+  const close = async (): Promise<void> => {
+    const closing = fd;
+    fd = -1;
+    if (closing >= 0) await inTurn('close', closing);
+  };
   return {
     read: async (...args: unknown[]) => ({ bytesRead: await call('read')(...args), buffer: args[0] }),
     write: async (...args: unknown[]) => ({ bytesWritten: await call('write')(...args) }),
@@ -73,11 +78,8 @@ async function open(path: string, flags: string | number = 'r', mode?: number) {
     utimes: call('futimes'),
     truncate: call('ftruncate'),
     sync: () => nextTurn(),
-    async close() {
-      const closing = fd;
-      fd = -1;
-      if (closing >= 0) await inTurn('close', closing);
-    },
+    close,
+    [Symbol.asyncDispose]: close,
   };
 }
 
