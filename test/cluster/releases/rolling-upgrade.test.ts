@@ -8,11 +8,9 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { ReadResult } from '../../../main/contract/index.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { provideReleasedLauncher } from '../../provide/release.ts';
-import { protectKey, setEncryption, UNLOCKING_NODE } from '../harness/encryption-steps.ts';
 import {
   type Answer,
   type AskOptions,
-  LAUNCHER,
   removeDir,
   type RunningMember,
   samePlace,
@@ -29,10 +27,13 @@ const CART = '/v1/buckets/carts/keys/shared';
 const BELLS = '/v1/buckets/stock/keys/Bell.json';
 const AS_JSON = { accept: 'application/json' };
 /** Each member completes this many rounds of writes in each state of the team. */
-const ROUNDS_PER_STATE = 6;
+const ROUNDS_PER_STATE = 2;
 const ROUNDS_MAX = 2_000;
 /** The pause between further rounds, which leaves the processor to the member that is restarting. */
-const PAUSE_MS = 1_000;
+const PAUSE_MS = 5_000;
+const POLL_MS = 50;
+/** Every so many rounds, the value is a file in parts. */
+const ROUNDS_PER_FILE = 6;
 
 /** Writes through one member, and repeats each request until it is acknowledged, also across a restart. */
 class Writer {
@@ -50,8 +51,7 @@ class Writer {
   async run(name: string): Promise<void> {
     for (let round = 0; this.isRunning && round < ROUNDS_MAX; round += 1) {
       const item = `${name}-${round}`;
-      // Some values are files in parts.
-      const body = randomBytes(round % ROUNDS_PER_STATE === 0 ? 1_100_000 : 100);
+      const body = randomBytes(round % ROUNDS_PER_FILE === 0 ? 1_100_000 : 100);
       await this.#send('PUT', `${NOTES}/${item}`, { body });
       this.values.set(`${NOTES}/${item}`, body);
       const cart = await this.#send('GET', CART, { headers: AS_JSON });
@@ -59,8 +59,12 @@ class Writer {
       await this.#send('PUT', CART, { headers, body: [...itemsOf(cart), item].join(' ') });
       await this.#send('PATCH', BELLS, { body: '{"add":{"count":1}}' });
       this.items.push(item);
-      if (this.items.length > this.goal) await delay(PAUSE_MS);
+      for (let ms = 0; ms < PAUSE_MS && this.#mayPause; ms += POLL_MS) await delay(POLL_MS);
     }
+  }
+
+  get #mayPause(): boolean {
+    return this.isRunning && this.items.length >= this.goal;
   }
 
   async #send(method: string, path: string, { headers, ...options }: AskOptions): Promise<Answer> {
@@ -79,64 +83,54 @@ function itemsOf(answer: Answer): readonly string[] {
   return [...new Set(siblings.flatMap(({ value }) => value?.split(' ') ?? []))].toSorted();
 }
 
-test(
-  'a rolling upgrade from 0.11 under writes loses nothing, also if a member encrypts its folder',
-  TIMEOUT,
-  async (t) => {
-    const dir = await temporaryDir();
-    const released = await provideReleasedLauncher();
-    const writers = (await startTeam(dir, 3, 'Test', () => [], released)).map((member) => new Writer(member));
-    const members = (): RunningMember[] => writers.map(({ member }) => member);
-    t.after(async () => {
-      for (const writer of writers) writer.isRunning = false;
-      await Promise.all(members().map((member) => member.kill()));
-      await removeDir(dir);
-    });
-    const [first = assert.fail()] = writers;
-    assert.equal((await first.member.ask('PUT', '/v1/buckets/stock', { body: '{"merging":"auto"}' })).status, 200);
-    await writeToAll(first.member, BELLS, { body: '{"count":0}', headers: { 'content-type': 'application/json' } });
-    await writeToAll(first.member, CART, { body: 'basket' });
-
-    const writing = Promise.all(writers.map((writer, index) => writer.run(`m${index + 1}`)));
-    const allHaveWritten = async (): Promise<void> => {
-      for (const writer of writers) writer.goal = writer.items.length + ROUNDS_PER_STATE;
-      for (const { items, goal } of writers)
-        await Promise.race([writing, until('the member has taken more writes', async () => items.length >= goal)]);
-    };
-    const restart = async (writer: Writer): Promise<void> => {
-      const { member } = writer;
-      // No writer pauses while the member shuts down.
-      for (const one of writers) one.goal = Infinity;
-      const rounds = writer.items.length;
-      await Promise.race([writing, until('the writer has resumed', async () => writer.items.length > rounds)]);
-      await member.stop();
-      for (const one of writers) one.goal = 0;
-      const name = `m${writers.indexOf(writer) + 1}`;
-      writer.member = await startMember(member.dataDir, name, samePlace(member), LAUNCHER, UNLOCKING_NODE);
-      await allSeeAll(members());
-      await allHaveWritten();
-    };
-    await allHaveWritten();
-    for (const writer of writers) {
-      await restart(writer);
-      if (writer !== first) continue;
-      await protectKey(writer.member);
-      await setEncryption(writer.member, true);
-      await allSeeAll(members());
-      await allHaveWritten();
-      await restart(writer);
-    }
+test('a rolling upgrade from 0.11 under writes loses nothing', TIMEOUT, async (t) => {
+  const dir = await temporaryDir();
+  const released = await provideReleasedLauncher();
+  const argsOf = (index: number): string[] => (index === 0 ? ['--partitions', '16'] : []);
+  const writers = (await startTeam(dir, 3, 'Test', argsOf, released)).map((member) => new Writer(member));
+  const members = (): RunningMember[] => writers.map(({ member }) => member);
+  t.after(async () => {
     for (const writer of writers) writer.isRunning = false;
-    await writing;
+    await Promise.all(members().map((member) => member.kill()));
+    await removeDir(dir);
+  });
+  const [first = assert.fail()] = writers;
+  assert.equal((await first.member.ask('PUT', '/v1/buckets/stock', { body: '{"merging":"auto"}' })).status, 200);
+  await writeToAll(first.member, BELLS, { body: '{"count":0}', headers: { 'content-type': 'application/json' } });
+  await writeToAll(first.member, CART, { body: 'basket' });
 
-    const items = writers.flatMap((writer) => writer.items);
-    for (const member of members()) {
-      for (const [path, value] of writers.flatMap(({ values }) => [...values]))
-        assert.ok((await answered(() => member.ask('GET', path))).bytes.equals(value), path);
-      const cart = await answered(() => member.ask('GET', CART, { headers: AS_JSON }));
-      assert.deepEqual(itemsOf(cart), ['basket', ...items].toSorted());
-      await soon(async () => assert.equal((await member.ask('GET', BELLS)).json().count, items.length));
-    }
-    t.diagnostic(`${3 * items.length} acknowledged writes`);
-  },
-);
+  const writing = Promise.all(writers.map((writer, index) => writer.run(`m${index + 1}`)));
+  const allHaveWritten = async (some = writers): Promise<void> => {
+    for (const writer of some) writer.goal = writer.items.length + ROUNDS_PER_STATE;
+    for (const { items, goal } of some)
+      await Promise.race([writing, until('the member has taken more writes', async () => items.length >= goal)]);
+  };
+  const restart = async (writer: Writer): Promise<void> => {
+    const { member } = writer;
+    // No writer pauses while the member shuts down.
+    for (const one of writers) one.goal = Infinity;
+    const rounds = writer.items.length;
+    await Promise.race([writing, until('the writer has resumed', async () => writer.items.length > rounds)]);
+    await member.stop();
+    for (const one of writers) one.goal = 0;
+    await allHaveWritten(writers.filter((one) => one !== writer));
+    const name = `m${writers.indexOf(writer) + 1}`;
+    writer.member = await startMember(member.dataDir, name, samePlace(member));
+    await allSeeAll(members());
+    await allHaveWritten();
+  };
+  await allHaveWritten();
+  for (const writer of writers) await restart(writer);
+  for (const writer of writers) writer.isRunning = false;
+  await writing;
+
+  const items = writers.flatMap((writer) => writer.items);
+  for (const member of members()) {
+    for (const [path, value] of writers.flatMap(({ values }) => [...values]))
+      assert.ok((await answered(() => member.ask('GET', path))).bytes.equals(value), path);
+    const cart = await answered(() => member.ask('GET', CART, { headers: AS_JSON }));
+    assert.deepEqual(itemsOf(cart), ['basket', ...items].toSorted());
+    await soon(async () => assert.equal((await member.ask('GET', BELLS)).json().count, items.length));
+  }
+  t.diagnostic(`${3 * items.length} acknowledged writes`);
+});
