@@ -10,12 +10,13 @@ import type { Readable } from 'node:stream';
 import { after, before, test, type TestContext } from 'node:test';
 import type { ChangePage } from '../../../main/contract/index.ts';
 import { TIMEOUT } from '../../patience.ts';
-import { LAUNCHER, removeDir, type RunningMember, soon, startMember, temporaryDir } from '../harness/member-harness.ts';
+import { startLocalMember } from '../harness/local-members.ts';
+import { LAUNCHER, removeDir, soon, startMember, temporaryDir, type ServingMember } from '../harness/member-harness.ts';
 import { answered, writeUntilDead } from '../harness/team-steps.ts';
 
 const root = await temporaryDir();
 const dir = join(root, 'ada');
-let member: RunningMember;
+let member: ServingMember;
 
 before(async () => {
   member = await startMember(dir, 'ada', ['--create-team', 'Test', '--partitions', '8']);
@@ -90,7 +91,7 @@ test('a kill under writes leaves no stored key out of the feed', TIMEOUT, async 
   await soon(async () => assert.ok(acknowledged.size >= 30));
   await member.kill();
   await Promise.all(writers);
-  member = await startMember(dir, 'ada', []);
+  member = await startLocalMember(dir, 'ada');
   const logged = new Set<string>();
   while (page.more) {
     page = (await changes(`bucket=killed&limit=20&since=${page.cursor}`)).json();

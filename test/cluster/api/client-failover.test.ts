@@ -11,23 +11,42 @@ import { connect, type Address } from '../../../main/client/index.ts';
 import { issueCertificate, saveCertificate, testAuthority } from '../../certificates.ts';
 import { PATIENCE_MS, TIMEOUT } from '../../patience.ts';
 import { untilOnSocket } from '../harness/client-socket.ts';
-import { removeDir, samePlace, soon, startMember, startTeam, temporaryDir, until } from '../harness/member-harness.ts';
+import { startLocalMember, startLocalTeam } from '../harness/local-members.ts';
+import {
+  removeDir,
+  samePlace,
+  soon,
+  startMember,
+  temporaryDir,
+  until,
+  type ServingMember,
+  formTeamWith,
+} from '../harness/member-harness.ts';
 import type { RunningMember } from '../harness/member-harness.ts';
 
 const root = testAuthority();
+const FOUNDING = ['--create-team', 'Test', '--partitions', '8'];
 const ALONE = { r: 'one', w: 'any' } as const;
 /** More writes than a version lists as replaced. */
 const MANY = 12;
 
-async function setUp(t: TestContext) {
+/** @param startFirst Starts the first member, which needs a process for a real kill or a signal. */
+async function setUp(t: TestContext, startFirst = startLocalMember) {
   const dir = await temporaryDir();
-  const members = (await startTeam(dir, 2)) as [RunningMember, RunningMember];
+  const start = (dataDir: string, name: string, args: readonly string[]) =>
+    (name === 'm1' ? startFirst : startLocalMember)(dataDir, name, args);
+  const members = (await formTeamWith(start, dir, 2, FOUNDING)) as [ServingMember, ServingMember];
   t.after(async () => {
     await Promise.all(members.map((member) => member.kill()));
     await removeDir(dir);
   });
+  const killed = new Set<ServingMember>();
+  const kill = (at: 0 | 1): Promise<void> => {
+    killed.add(members[at]);
+    return members[at].kill();
+  };
   const restart = async (at: 0 | 1): Promise<void> => {
-    members[at] = await startMember(members[at].dataDir, `m${at + 1}`, samePlace(members[at]));
+    members[at] = await start(members[at].dataDir, `m${at + 1}`, samePlace(members[at]));
   };
   const clientOf = async (...addresses: Address[]) => {
     const client = await connect({ members: addresses, ca: root.cert, retryForMs: PATIENCE_MS });
@@ -40,7 +59,7 @@ async function setUp(t: TestContext) {
       const pass = async (): Promise<unknown> => {
         const { method = '', url = '' } = request;
         const member = members[at];
-        if (!proxy.isUp || member.child.killed) return response.destroy();
+        if (!proxy.isUp || killed.has(member)) return response.destroy();
         if (url === '/v1/team-id') return response.end(JSON.stringify({ teamId: member.teamId }));
         const headers = { ...(request.headers as Record<string, string>), host: undefined, connection: undefined };
         const answer = await member.ask(method, url, { headers, body: await buffer(request) });
@@ -54,11 +73,11 @@ async function setUp(t: TestContext) {
     const proxy = { url, token: members[at].token, isUp: true, withholds: false };
     return proxy;
   };
-  return { members, restart, clientOf, proxyOf };
+  return { members, kill, restart, clientOf, proxyOf };
 }
 
 test('writes that only a killed member had stored count once when it returns', TIMEOUT, async (t) => {
-  const { members, restart, clientOf, proxyOf } = await setUp(t);
+  const { members, kill, restart, clientOf, proxyOf } = await setUp(t, startMember);
   const [first, second] = [await proxyOf(0), await proxyOf(1)];
   const client = await clientOf(first, second);
   const bucket = client.session().bucket<number>('b', ALONE);
@@ -78,7 +97,7 @@ test('writes that only a killed member had stored count once when it returns', T
     });
   await client.bucket('b').put('count', { n: 10 }, { w: 'all' });
   await patch(0, 'before', 'w=all');
-  await members[1].kill();
+  await kill(1);
   await patch(0, 'retried', 'w=any');
   first.withholds = true;
   const updating = bucket.update('update', (count = 0) => count + 1);
@@ -93,7 +112,7 @@ test('writes that only a killed member had stored count once when it returns', T
   const keys = ['update', 'put', 'batch', 'new', 'absent', 'delete', 'moved'];
   for (const key of keys)
     await soon(async () => assert.deepEqual(await valuesAt(key, 'one'), key === 'delete' ? 404 : ['1']));
-  await members[0].kill();
+  await kill(0);
   await restart(1);
   assert.equal((await writing)[0].puts[0]?.ok, true);
 
@@ -137,7 +156,8 @@ test('a retry that the next member cannot recognize has an unknown outcome', TIM
 });
 
 test('calls with scoped tokens leave a member that hangs', TIMEOUT, async (t) => {
-  const { members, clientOf } = await setUp(t);
+  const { members, clientOf } = await setUp(t, startMember);
+  const { child } = members[0] as RunningMember;
   const scope = { name: 'script', buckets: ['b'], write: true };
   const addresses = members.map(async (one) => ({
     url: one.url,
@@ -145,10 +165,10 @@ test('calls with scoped tokens leave a member that hangs', TIMEOUT, async (t) =>
   }));
   const bucket = (await clientOf(...(await Promise.all(addresses)))).session().bucket<number>('b', ALONE);
   await bucket.put('k', 0, { w: 'all' });
-  members[0].child.kill('SIGSTOP');
+  child.kill('SIGSTOP');
   await bucket.put('k', 1);
   await bucket.put('k', 2);
-  members[0].child.kill('SIGCONT');
+  child.kill('SIGCONT');
   assert.equal(await bucket.get('k', { r: 'all' }), 2);
 });
 
@@ -223,7 +243,7 @@ test('a feed resumes after a kill, and its cursor expires at another member', TI
 
 test('an attempt that arrives long after its retry is refused', TIMEOUT, async (t) => {
   const dir = await temporaryDir();
-  const [member = assert.fail()] = await startTeam(dir, 1);
+  const [member = assert.fail()] = await startLocalTeam(dir, 1);
   t.after(() => member.kill().then(() => removeDir(dir)));
   const client = await connect({ locate: () => member });
   t.after(() => client.close());
@@ -243,8 +263,8 @@ test('an attempt that arrives long after its retry is refused', TIMEOUT, async (
 test('the client follows the feed of a member that serves HTTPS itself', TIMEOUT, async (t) => {
   const dir = await temporaryDir();
   const { certFile, keyFile } = saveCertificate(dir, issueCertificate(root));
-  const args = ['--create-team', 'Test', '--partitions', '8', '--tls-cert', certFile, '--tls-key', keyFile];
-  const member = await startMember(join(dir, 'm1'), 'm1', args);
+  const args = [...FOUNDING, '--tls-cert', certFile, '--tls-key', keyFile];
+  const member = await startLocalMember(join(dir, 'm1'), 'm1', args);
   t.after(() => member.kill().then(() => removeDir(dir)));
   const { url, token } = member;
   await assert.rejects(connect({ url, token }), { code: 'NO_CONNECTION' });

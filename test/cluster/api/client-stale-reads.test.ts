@@ -4,7 +4,8 @@ import assert from 'node:assert/strict';
 import { after, before, describe, it } from 'node:test';
 import { connect, type StoreClient } from '../../../main/client/index.ts';
 import { TIMEOUT } from '../../patience.ts';
-import { removeDir, soon, startTeam, temporaryDir, type RunningMember } from '../harness/member-harness.ts';
+import { startLocalTeam } from '../harness/local-members.ts';
+import { removeDir, soon, temporaryDir, type ServingMember } from '../harness/member-harness.ts';
 import { toArray } from './client-store.ts';
 
 const REFUSED = { code: 'QUORUM_UNREACHABLE', details: { maybeStale: true } };
@@ -13,14 +14,14 @@ const STRICT = { allowStale: false, ...ONCE };
 
 describe('a client of a removed member', TIMEOUT, () => {
   let dir: string;
-  let kept: RunningMember;
-  let removed: RunningMember;
+  let kept: ServingMember;
+  let removed: ServingMember;
   let current: StoreClient;
   let client: StoreClient;
 
   before(async () => {
     dir = await temporaryDir();
-    [kept, removed] = (await startTeam(dir, 2)) as [RunningMember, RunningMember];
+    [kept, removed] = (await startLocalTeam(dir, 2)) as [ServingMember, ServingMember];
     current = await connect({ dataDir: kept.dataDir });
     client = await connect({ dataDir: removed.dataDir, onWarning: ({ message }) => assert.fail(message) });
     const bucket = current.bucket('b', { overwrite: true });

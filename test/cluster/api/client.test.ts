@@ -1,4 +1,4 @@
-/** The package's client against real members. */
+/** The package's client against two members. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { rm } from 'node:fs/promises';
@@ -7,8 +7,15 @@ import { after, before, describe, it } from 'node:test';
 import { connect, RingleafError, type Settled, type StoreClient } from '../../../main/client/index.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { startProxy, type FaultyProxy } from '../harness/faulty-proxy.ts';
-import { removeDir, samePlace, startMember, startTeam, temporaryDir, until } from '../harness/member-harness.ts';
-import type { RunningMember } from '../harness/member-harness.ts';
+import { startLocalMember, startLocalTeam } from '../harness/local-members.ts';
+import {
+  removeDir,
+  samePlace,
+  startMember,
+  temporaryDir,
+  until,
+  type ServingMember,
+} from '../harness/member-harness.ts';
 import { checkAdvice, checkOverwrite, checkParallelOverwrites, checkStall } from './client-overwrite.ts';
 import { checkEntriesAndConflicts, checkHistory, checkSettings, checkStreams, toArray } from './client-store.ts';
 import { checkDeclinedBase, CONFLICT } from './declined-base.ts';
@@ -21,8 +28,8 @@ const outcomes = (results: readonly Settled<object>[]): readonly unknown[] =>
 
 describe('the client', TIMEOUT, () => {
   let dir: string;
-  let first: RunningMember;
-  let second: RunningMember;
+  let first: ServingMember;
+  let second: ServingMember;
   let proxy: FaultyProxy;
   let client: StoreClient;
   let other: StoreClient;
@@ -32,7 +39,7 @@ describe('the client', TIMEOUT, () => {
 
   before(async () => {
     dir = await temporaryDir();
-    [first, second] = (await startTeam(dir, 2)) as [RunningMember, RunningMember];
+    [first, second] = (await startLocalTeam(dir, 2)) as [ServingMember, ServingMember];
     proxy = await startProxy(first.port);
     client = await connect({ dataDir: first.dataDir });
     other = await connect({ url: second.url, token: second.token });
@@ -120,7 +127,11 @@ describe('the client', TIMEOUT, () => {
   it('parallel overwrites at one member leave no siblings', () => checkParallelOverwrites([client, proxied]));
 
   // @tier ci
-  it('a key that several programs overwrite recovers from a stall', () => checkStall(first));
+  it('a key that several programs overwrite recovers from a stall', async (t) => {
+    const member = await startMember(join(dir, 'stalled'), 'stalled', ['--create-team', 'Test', '--partitions', '8']);
+    t.after(() => member.kill());
+    await checkStall(member);
+  });
 
   // @tier ci, portable
   it('the retry of an overwrite keeps a write that followed its first attempt', async () => {
@@ -438,7 +449,7 @@ describe('the client', TIMEOUT, () => {
         await (round === 0 ? second.stop() : second.kill());
         const writes = Promise.all(buckets.map((bucket, at) => bucket.put(`${at}`, round)));
         for (const file of files) await rm(join(second.dataDir, file));
-        second = await startMember(second.dataDir, 'm2', samePlace(second));
+        second = await startLocalMember(second.dataDir, 'm2', samePlace(second));
         await writes;
         for (const key of ['0', '1', '2']) assert.deepEqual(await stored('restart', key), [round]);
         assert.deepEqual((await missed).value, { type: 'missed' });

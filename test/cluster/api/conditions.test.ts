@@ -1,5 +1,5 @@
 // @tier full: unusual networks, load or rare administration
-/** Conditional writes through HTTP, the client and the command line of one real member. */
+/** Conditional writes through HTTP, the client and the command line of one member. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
@@ -12,14 +12,8 @@ import type { ReadResult } from '../../../main/contract/index.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { run } from '../../unit/main/cli/fake-member.ts';
 import { startProxy } from '../harness/faulty-proxy.ts';
-import {
-  removeDir,
-  type RunningMember,
-  socketOf,
-  startMember,
-  temporaryDir,
-  until,
-} from '../harness/member-harness.ts';
+import { startLocalMember } from '../harness/local-members.ts';
+import { removeDir, socketOf, temporaryDir, until, type ServingMember } from '../harness/member-harness.ts';
 
 const KEYS = '/v1/buckets/b/keys';
 const MIB = 1024 * 1024;
@@ -27,10 +21,10 @@ const ABSENT = { 'if-none-match': '*' };
 const FAILED = { code: 'PRECONDITION_FAILED', status: 412 };
 
 let dir: string;
-let member: RunningMember;
+let member: ServingMember;
 before(async () => {
   dir = await temporaryDir();
-  member = await startMember(dir, 'm1', ['--create-team', 'Test', '--partitions', '16']);
+  member = await startLocalMember(dir, 'm1', ['--create-team', 'Test', '--partitions', '16']);
 });
 after(async () => {
   await member?.stop();

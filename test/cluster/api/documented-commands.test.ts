@@ -6,20 +6,28 @@
  */
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdir, readdir, symlink } from 'node:fs/promises';
+import { createServer, type Server } from 'node:http';
 import { delimiter, dirname, join } from 'node:path';
 import { after, before, describe, it } from 'node:test';
 import { text } from 'node:stream/consumers';
 import { blocksOf, pages, ROOT, type Block } from '../../unit/house/documents.ts';
 import { PATIENCE_MS } from '../../patience.ts';
-import { LAUNCHER, removeDir, startMember, temporaryDir, type RunningMember } from '../harness/member-harness.ts';
+import { runCommand } from '../harness/commands.ts';
+import { removeDir, startMember, temporaryDir, type RunningMember } from '../harness/member-harness.ts';
 
 const BLOCK_MAX_MS = PATIENCE_MS;
 /**
- * Replaces `npx ringleaf` with a direct call of `LAUNCHER`, which saves over a second per command. The README's commands
- * still use the real `npx`.
+ * Sends `npx ringleaf` to `serveCommands`, which saves over a second per command. The README's commands still use the
+ * real `npx`. Only a command with the argument `-` gets the standard input.
  */
-const QUICK_NPX = 'npx() { "$@"; }\nringleaf() { node "$LAUNCHER" "$@"; }\n';
+const QUICK_NPX = String.raw`npx() { "$@"; }
+ringleaf() {
+  { printf '%s\0' "$PWD" "$@"; [[ " $* " != *' - '* ]] || cat; } |
+    curl --silent --show-error --fail-with-body --unix-socket "$COMMANDS" --data-binary @- http://localhost
+}
+`;
 
 /** Commands that this test skips, by prefix, with the reason for each. */
 const NOT_HERE: Readonly<Record<string, string>> = {
@@ -62,9 +70,28 @@ function scriptOf({ text: script }: Block): string {
 const hasCommands = (script: string): boolean =>
   script.split('\n').some((line) => line.trim() !== '' && !line.startsWith('#'));
 
+/** Runs the commands of `QUICK_NPX`. The answer is the standard output, and fails if the command has failed. */
+async function serveCommands(socket: string, dataDir: string, onError: (text: string) => void): Promise<Server> {
+  const server = createServer((request, response) => {
+    const answer = async (): Promise<void> => {
+      const [cwd = '', ...words] = (await text(request)).split('\0');
+      const input = words.pop();
+      const { code, stdout, stderr } = await runCommand(dataDir, words, { cwd, input });
+      onError(stderr);
+      response.writeHead(code === 0 ? 200 : 500).end(stdout);
+    };
+    answer().catch((error: unknown) => response.writeHead(500).end(String(error)));
+  });
+  await once(server.listen(socket), 'listening');
+  return server;
+}
+
 describe('commands in the documentation', () => {
   let dir: string;
   let member: RunningMember;
+  let commands: Server;
+  /** The standard error of the current block's commands. */
+  let errors = '';
 
   before(async () => {
     dir = await temporaryDir();
@@ -72,8 +99,10 @@ describe('commands in the documentation', () => {
     await mkdir(folder);
     for (const name of await readdir(ROOT)) await symlink(join(ROOT, name), join(folder, name));
     member = await startMember(join(dir, 'data'), 'documented', ['--create-team', 'Documented', '--partitions', '64']);
+    commands = await serveCommands(join(dir, 'commands'), member.dataDir, (more) => (errors += more));
   });
   after(async () => {
+    commands.close();
     await member.stop();
     await removeDir(dir);
   });
@@ -97,12 +126,13 @@ describe('commands in the documentation', () => {
   });
 
   async function run(script: string): Promise<void> {
+    errors = '';
     const cwd = join(dir, 'project');
     const path = [dirname(process.execPath), join(cwd, 'node_modules/.bin'), process.env['PATH']].join(delimiter);
     const env = {
       ...process.env,
       PATH: path,
-      LAUNCHER,
+      COMMANDS: join(dir, 'commands'),
       RINGLEAF_DATA_DIR: member.dataDir,
       npm_config_update_notifier: 'false',
       npm_config_cache: join(dir, 'npm'),
@@ -117,6 +147,6 @@ describe('commands in the documentation', () => {
     });
     const code = new Promise<number | null>((resolve) => child.once('close', resolve));
     const [out, err] = await Promise.all([text(child.stdout), text(child.stderr)]);
-    assert.equal(await code, 0, `${script}\n${out}\n${err}`);
+    assert.equal(await code, 0, `${script}\n${out}\n${err}\n${errors}`);
   }
 });

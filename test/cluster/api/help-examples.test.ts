@@ -5,9 +5,10 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { ALL_COMMANDS } from '../../../main/cli/commands.ts';
-import { Product } from '../../replay/player.ts';
 import { RunningCommand } from '../../replay/programs.ts';
-import { LAUNCHER, removeDir, soon, startMember, temporaryDir, type RunningMember } from '../harness/member-harness.ts';
+import { runCommand } from '../harness/commands.ts';
+import { startLocalMember } from '../harness/local-members.ts';
+import { LAUNCHER, removeDir, soon, startMember, temporaryDir, type ServingMember } from '../harness/member-harness.ts';
 
 const COLUMNS = [
   { field: 'price', kind: 'number' },
@@ -24,15 +25,13 @@ const FILES = {
 };
 
 const cwd = await temporaryDir();
-const product = new Product(join(import.meta.dirname, '../../..'), LAUNCHER);
-const members: RunningMember[] = [];
+const members: ServingMember[] = [];
 const variables = new Map<string, string>();
 /** The examples that have not run yet, by command. */
 const pending = new Map(ALL_COMMANDS.map(({ name, examples }) => [name, [...examples]]));
 let dataDir = join(cwd, 'Office');
 
 after(async () => {
-  product.close();
   await Promise.all(members.map((member) => member.kill()));
   await removeDir(cwd);
 });
@@ -52,12 +51,12 @@ function nextExample(name: string): string {
 
 /** Checks the exit code and the output. A named group of the pattern sets a variable. */
 async function run(line: string, pattern = /^/, code = 0): Promise<string> {
-  const result = await product.command({ argv: argumentsOf(line), cwd, dataDir, stdin: new Uint8Array() });
-  const output = Buffer.concat([result.stdout, result.stderr]).toString();
+  const result = await runCommand(dataDir, argumentsOf(line), { cwd });
+  const output = result.stdout + result.stderr;
   const match = pattern.exec(output);
   assert.ok(
-    result.exit === code && match !== null,
-    `${line} exited with ${result.exit}; expected ${pattern}\n${output}`,
+    result.code === code && match !== null,
+    `${line} exited with ${result.code}; expected ${pattern}\n${output}`,
   );
   assert.doesNotMatch(output, /support --/, line);
   for (const [name, value] of Object.entries(match.groups ?? {})) variables.set(name, value);
@@ -70,8 +69,8 @@ async function examples(name: string, ...patterns: readonly RegExp[]): Promise<v
 }
 
 /** The harness adds the options that keep the member on 127.0.0.1, without discovery. */
-async function start(name: string, line = 'ringleaf start'): Promise<RunningMember> {
-  const member = await startMember(join(cwd, name), name, argumentsOf(line).slice(1));
+async function start(name: string, line = 'ringleaf start', startOne = startLocalMember): Promise<ServingMember> {
+  const member = await startOne(join(cwd, name), name, argumentsOf(line).slice(1));
   members.push(member);
   return member;
 }
@@ -242,7 +241,7 @@ async function team(): Promise<void> {
 
 test('every example in the help does what it shows', async () => {
   for (const [name, text] of Object.entries(FILES)) await writeFile(join(cwd, name), text);
-  await start('Office', `${nextExample('start')} --partitions 16`);
+  await start('Office', `${nextExample('start')} --partitions 16`, startMember);
   for (const part of [keys, conflicts, tables, notesAndFiles, comments, device, team]) await part();
   assert.deepEqual([...pending.values()].flat(), [], 'these examples did not run');
 });

@@ -1,15 +1,15 @@
 // @tier ci
-/** `start --tls-cert` and `phone-tls`, with real processes. */
+/** `start --tls-cert` and `phone-tls`. Only the tests of SIGHUP need a process. */
 import assert from 'node:assert/strict';
-import { execFile } from 'node:child_process';
 import { existsSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { after, test } from 'node:test';
-import { promisify } from 'node:util';
 import { issueCertificate, saveCertificate, testAuthority } from '../../certificates.ts';
 import { TIMEOUT } from '../../patience.ts';
+import { execCommand } from '../harness/commands.ts';
 import { askSecurely } from '../harness/https.ts';
-import { ask, LAUNCHER, removeDir, socketOf, soon, startMember, temporaryDir } from '../harness/member-harness.ts';
+import { startLocalMember } from '../harness/local-members.ts';
+import { ask, removeDir, socketOf, soon, startMember, temporaryDir } from '../harness/member-harness.ts';
 
 const dir = await temporaryDir();
 after(() => removeDir(dir));
@@ -20,7 +20,7 @@ test('a member serves programs and phones with one certificate chain', TIMEOUT, 
   const intermediate = testAuthority(root);
   const { cert, key } = issueCertificate(intermediate, { names: ['office.test'], untilMs: Date.now() + 86_400_000 });
   const { certFile, keyFile } = saveCertificate(dir, { cert: cert + intermediate.cert, key });
-  const member = await startMember(join(dir, 'a'), 'a', [...TEAM, '--tls-cert', certFile, '--tls-key', keyFile]);
+  const member = await startLocalMember(join(dir, 'a'), 'a', [...TEAM, '--tls-cert', certFile, '--tls-key', keyFile]);
   t.after(() => member.kill());
   assert.equal(member.url, `https://127.0.0.1:${member.port}`);
   const url = `https://office.test:${member.port}`;
@@ -31,9 +31,7 @@ test('a member serves programs and phones with one certificate chain', TIMEOUT, 
 
   const addPhone = () => askSecurely(root, `${url}/v1/phones`, { method: 'POST', headers, body: '{"name":"Phone"}' });
   const phoneTls = (...args: readonly string[]) =>
-    promisify(execFile)(process.execPath, [LAUNCHER, 'phone-tls', ...args, '--data-dir', member.dataDir], {
-      cwd: dirname(certFile),
-    });
+    execCommand(member.dataDir, ['phone-tls', ...args], { cwd: dirname(certFile) });
   const on = ['on', 'office.test', 'cert.pem', 'key.pem'];
   await addPhone();
   await assert.rejects(phoneTls(...on), { code: 1, stderr: /must scan a new code.*--yes/ });
@@ -47,7 +45,7 @@ test('a member serves programs and phones with one certificate chain', TIMEOUT, 
 test('an expired certificate stops the first start before the store is created', TIMEOUT, async () => {
   const { cert, key } = issueCertificate(root, { untilMs: Date.now() - 60_000 });
   const { certFile } = saveCertificate(dir, { cert: cert + key, key: '' });
-  const started = startMember(join(dir, 'b'), 'b', [...TEAM, '--tls-cert', certFile]);
+  const started = startLocalMember(join(dir, 'b'), 'b', [...TEAM, '--tls-cert', certFile]);
   await assert.rejects(
     started.then((member) => member.kill()),
     /expired on/,
@@ -57,7 +55,7 @@ test('an expired certificate stops the first start before the store is created',
 
 test('the doctor and the metrics show an expired certificate, and SIGHUP loads its renewal', TIMEOUT, async (t) => {
   const dataDir = join(dir, 'd');
-  await (await startMember(dataDir, 'd', TEAM)).stop();
+  await (await startLocalMember(dataDir, 'd', TEAM)).stop();
   const expiredS = Math.floor(Date.now() / 1_000) - 60;
   const { certFile, keyFile } = saveCertificate(dir, issueCertificate(root, { untilMs: expiredS * 1_000 }));
   const member = await startMember(dataDir, 'd', ['--tls-cert', certFile, '--tls-key', keyFile]);
@@ -100,22 +98,16 @@ test('a member without a terminal and without a certificate survives SIGHUP', TI
 
 test('a restart serves a certificate outside its dates, with a warning', TIMEOUT, async (t) => {
   const dataDir = join(dir, 'c');
-  await (await startMember(dataDir, 'c', TEAM)).stop();
+  await (await startLocalMember(dataDir, 'c', TEAM)).stop();
   for (const [dates, code, warning] of [
     [{ untilMs: Date.now() - 60_000 }, 'CERT_HAS_EXPIRED', /expired on/],
     [{ fromMs: Date.now() + 86_400_000 }, 'CERT_NOT_YET_VALID', /isn’t valid until/],
   ] as const) {
     const { certFile, keyFile } = saveCertificate(dir, issueCertificate(root, dates));
-    const member = await startMember(dataDir, 'c', ['--tls-cert', certFile, '--tls-key', keyFile]);
+    const member = await startLocalMember(dataDir, 'c', ['--tls-cert', certFile, '--tls-key', keyFile]);
     t.after(() => member.kill());
     await assert.rejects(askSecurely(root, `https://localhost:${member.port}/healthz`), { code });
-    const { stdout } = await promisify(execFile)(process.execPath, [
-      LAUNCHER,
-      'status',
-      '--json',
-      '--data-dir',
-      dataDir,
-    ]);
+    const { stdout } = await execCommand(dataDir, ['status', '--json']);
     assert.match(stdout, warning);
     await member.stop();
   }

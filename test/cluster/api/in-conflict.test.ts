@@ -1,19 +1,19 @@
 // @tier ci
-/** Patches and exports of a record in conflict over HTTP, with the client and on the command line, against a real member. */
+/** Patches and exports of a record in conflict over HTTP, with the client and on the command line. */
 import assert from 'node:assert/strict';
-import { execFile } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { promisify } from 'node:util';
 import { connect } from '../../../main/client/index.ts';
 import { TIMEOUT } from '../../patience.ts';
-import { LAUNCHER, removeDir, startMember, temporaryDir } from '../harness/member-harness.ts';
+import { execCommand } from '../harness/commands.ts';
+import { startLocalMember } from '../harness/local-members.ts';
+import { removeDir, temporaryDir } from '../harness/member-harness.ts';
 
 const PATH = '/v1/buckets/jobs/keys/Bench';
 
 test('programs change or export a record in conflict only with an option', TIMEOUT, async (t) => {
-  const member = await startMember(await temporaryDir(), 'shop', ['--create-team', 'Shop', '--partitions', '16']);
+  const member = await startLocalMember(await temporaryDir(), 'shop', ['--create-team', 'Shop', '--partitions', '16']);
   const client = await connect({ url: member.url, token: member.token });
   t.after(async () => {
     client.close();
@@ -37,8 +37,8 @@ test('programs change or export a record in conflict only with an option', TIMEO
   const jobs = client.bucket<Record<string, unknown>>('jobs');
   await assert.rejects(jobs.patch('Bench', { set: { hours: 4 } }), { code: 'HAS_SIBLINGS' });
   await jobs.patch('Bench', { set: { hours: 4 } }, { inConflict: true });
-  const words = ['patch', 'jobs', 'Bench', '--in-conflict', '--set', 'legs=3', '--data-dir', member.dataDir];
-  await promisify(execFile)(process.execPath, [LAUNCHER, ...words]);
+  const words = ['patch', 'jobs', 'Bench', '--in-conflict', '--set', 'legs=3'];
+  await execCommand(member.dataDir, words);
 
   const { siblings } = (await member.ask('GET', PATH)).json();
   assert.deepEqual(
@@ -58,8 +58,7 @@ test('programs change or export a record in conflict only with an option', TIMEO
   );
 
   const file = join(member.dataDir, 'jobs.csv');
-  const exportJobs = (...options: string[]) =>
-    promisify(execFile)(process.execPath, [LAUNCHER, 'export', 'jobs', ...options, '--data-dir', member.dataDir]);
+  const exportJobs = (...options: string[]) => execCommand(member.dataDir, ['export', 'jobs', ...options]);
   await assert.rejects(exportJobs('--format', 'csv', '--file', file), {
     code: 3,
     stderr: /2 rows have conflicts.*Bench.*Tür, alt.*--in-conflict/s,

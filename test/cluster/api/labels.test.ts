@@ -1,18 +1,20 @@
 // @tier ci
-/** Labels and titles over HTTP, on the command line and in MCP, against a real member. */
+/** Labels and titles over HTTP, on the command line and in MCP. */
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { after, before, test } from 'node:test';
 import { promisify } from 'node:util';
 import { TIMEOUT } from '../../patience.ts';
-import { LAUNCHER, removeDir, type RunningMember, startMember, temporaryDir } from '../harness/member-harness.ts';
+import { execCommand } from '../harness/commands.ts';
+import { startLocalMember } from '../harness/local-members.ts';
+import { LAUNCHER, removeDir, temporaryDir, type ServingMember } from '../harness/member-harness.ts';
 import { type Assistant, connectAssistant } from './assistant.ts';
 
 const bucket = 'parts';
 const NORD = 'Nord A\u2215S ~0123456789ab';
 const AS_TERMINAL = ['--import', 'data:text/javascript,process.stdout.isTTY=true'];
 
-let member: RunningMember;
+let member: ServingMember;
 let assistant: Assistant;
 let nordId: string;
 
@@ -27,11 +29,11 @@ async function send(method: string, path: string, body?: object) {
 }
 
 const command = (...words: string[]) => [LAUNCHER, ...words, '--data-dir', member.dataDir];
-const run = (args: readonly string[]) => promisify(execFile)(process.execPath, args);
+const run = (...words: string[]) => execCommand(member.dataDir, words);
 const stored = (key: string) => send('GET', `parts/keys/${key}`);
 
 before(async () => {
-  member = await startMember(await temporaryDir(), 'shop', ['--create-team', 'Shop', '--partitions', '16']);
+  member = await startLocalMember(await temporaryDir(), 'shop', ['--create-team', 'Shop', '--partitions', '16']);
   await send('PUT', 'shops/columns', { columns: [{ field: 'name', label: 'Name', kind: 'text', role: 'title' }] });
   await send('PUT', 'parts/columns', {
     columns: [
@@ -60,12 +62,12 @@ after(async () => {
 test('a label is refused, unless an option resolves it', TIMEOUT, async () => {
   await send('PUT', 'parts/keys/Bolt.json', { qty: 10 });
   await send('PATCH', 'parts/keys/Bolt.json?labels=true', { add: { 'In stock': -1 } });
-  await run(command('patch', bucket, 'Bolt', '--add', 'In stock=-2', '--labels'));
-  await run(command('change', bucket, 'Bolt.json', '--set', 'Supplier=Nordic A/S', '--labels'));
+  await run('patch', bucket, 'Bolt', '--add', 'In stock=-2', '--labels');
+  await run('change', bucket, 'Bolt.json', '--set', 'Supplier=Nordic A/S', '--labels');
   const refusal = { code: 1, stderr: /Use the field "qty".*--labels/ };
-  await assert.rejects(run(command('patch', bucket, 'Bolt.json', '--add', 'In stock=-2')), refusal);
-  await assert.rejects(run(command('change', bucket, 'Bolt.json', '--set', 'In stock=1')), refusal);
-  assert.match((await run(command('change', bucket, 'Bolt.json', '--set', 'due=soon'))).stderr, /does not fit/);
+  await assert.rejects(run('patch', bucket, 'Bolt.json', '--add', 'In stock=-2'), refusal);
+  await assert.rejects(run('change', bucket, 'Bolt.json', '--set', 'In stock=1'), refusal);
+  assert.match((await run('change', bucket, 'Bolt.json', '--set', 'due=soon')).stderr, /does not fit/);
   assert.deepEqual(await stored('Bolt.json'), { qty: 7, shop: nordId, due: 'soon' });
 });
 
@@ -98,7 +100,7 @@ test('an assistant’s unclear write is stored as given, with warnings', TIMEOUT
 test('neither a shared title nor the key of a deleted row leads to a row', TIMEOUT, async () => {
   for (const key of ['Cap', 'Cap.json', 'Lid.json', 'Lid ~0123456789ab'])
     await send('PUT', `parts/keys/${key}`, { qty: 1 });
-  await run(command('del', bucket, 'Cap'));
+  await run('del', bucket, 'Cap');
   const take = async (key: string) => (await assistant.attempt('patch', { bucket, key, add: { qty: -1 } })).text;
   assert.match(await take('Cap'), /NOT_FOUND/);
   assert.match(await take('Lid'), /"Lid ~0123456789ab" or "Lid.json"/);
@@ -106,9 +108,10 @@ test('neither a shared title nor the key of a deleted row leads to a row', TIMEO
 
 test('a terminal shows titles, and a pipe gets keys', TIMEOUT, async () => {
   await send('PUT', 'parts/keys/Tube 26\u221528', { qty: 77, shop: nordId });
-  const query = command('query', bucket, '--where', 'qty = 77', '--fields', 'shop');
-  assert.equal((await run([...AS_TERMINAL, ...query])).stdout.split('\n')[1], 'Tube 26/28  Nordic A/S');
-  assert.equal((await run(query)).stdout.split('\n')[1], `Tube 26\u221528  ${NORD}`);
+  const query = ['query', bucket, '--where', 'qty = 77', '--fields', 'shop'];
+  const shown = await promisify(execFile)(process.execPath, [...AS_TERMINAL, ...command(...query)]);
+  assert.equal(shown.stdout.split('\n')[1], 'Tube 26/28  Nordic A/S');
+  assert.equal((await run(...query)).stdout.split('\n')[1], `Tube 26\u221528  ${NORD}`);
 });
 
 test('an assistant that removes a stray field keeps the column with that label', TIMEOUT, async () => {
@@ -135,5 +138,5 @@ test('an assistant that replaces a row keeps the cells that it did not change', 
 
 test('done takes the title that a terminal shows', TIMEOUT, async () => {
   await send('PUT', 'parts/keys/Saw ~0123456789ab', { due: '2027-03-04' });
-  assert.match((await run(command('done', bucket, 'Saw', 'Due', '2027-03-04'))).stdout, /^done/);
+  assert.match((await run('done', bucket, 'Saw', 'Due', '2027-03-04')).stdout, /^done/);
 });

@@ -1,12 +1,13 @@
 // @tier ci
-/** The commands and MCP against five real members, while devices are off or removed. The tests run in order. */
+/** The commands and MCP against five members, while devices are off or removed. The tests run in order. */
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { TIMEOUT } from '../../patience.ts';
-import { run } from '../../unit/main/cli/fake-member.ts';
-import { LAUNCHER, removeDir, type RunningMember, soon, startTeam, temporaryDir } from '../harness/member-harness.ts';
+import { runCommand } from '../harness/commands.ts';
+import { startLocalTeam } from '../harness/local-members.ts';
+import { LAUNCHER, removeDir, soon, temporaryDir, type ServingMember } from '../harness/member-harness.ts';
 import { answered } from '../harness/team-steps.ts';
 import { connectAssistant } from './assistant.ts';
 
@@ -14,10 +15,10 @@ const ROWS = 300;
 const EXPORTS = [[], ['--format', 'csv'], ['--format', 'zip']];
 
 let dir: string;
-let team: RunningMember[] = [];
+let team: ServingMember[] = [];
 
 const member = (index: number) => team[index] ?? assert.fail();
-const ringleaf = (...words: string[]) => run(member(0).dataDir, ...words);
+const ringleaf = (...words: string[]) => runCommand(member(0).dataDir, words);
 const send = (method: string, path: string, body: object) =>
   answered(() =>
     member(0).ask(method, path, { headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) }),
@@ -33,7 +34,7 @@ const readsOf = (bucket: string) => [
 before(async () => {
   dir = await temporaryDir();
   writeFileSync(join(dir, 'gets.json'), '{"gets":["row-1"]}');
-  team = await startTeam(dir, 5);
+  team = await startLocalTeam(dir, 5);
   await send('PUT', '/v1/buckets/folder', { n: 'all', w: 2, merging: 'auto' });
   await send('PUT', '/v1/buckets/program', { n: 'all', w: 2 });
   await soon(async () => {
@@ -62,26 +63,26 @@ test('a pipe gets every row, and a query that drops rows fails', TIMEOUT, async 
     ['query', 'folder'],
     ['search', 'bolt', '--bucket', 'folder'],
   ])
-    await soon(async () => assert.equal((await ringleaf(...words)).out.trimEnd().split('\n').length, 1 + ROWS));
+    await soon(async () => assert.equal((await ringleaf(...words)).stdout.trimEnd().split('\n').length, 1 + ROWS));
   const query = ['query', 'folder', '--where', '1 / [count] > 0'];
   const refused = await ringleaf(...query);
-  assert.deepEqual([refused.code, refused.out], [4, '']);
-  assert.match(refused.err, /“row-0”.*--reachable/);
-  assert.equal((await ringleaf(...query, '--reachable')).out.trimEnd().split('\n').length, ROWS);
+  assert.deepEqual([refused.code, refused.stdout], [4, '']);
+  assert.match(refused.stderr, /“row-0”.*--reachable/);
+  assert.equal((await ringleaf(...query, '--reachable')).stdout.trimEnd().split('\n').length, ROWS);
 });
 
 test('a watch of a bucket that this member stores in part fails', TIMEOUT, async () => {
-  const { code, err } = await ringleaf('watch', 'carts');
+  const { code, stderr } = await ringleaf('watch', 'carts');
   assert.equal(code, 1);
-  assert.match(err, /--partial/);
+  assert.match(stderr, /--partial/);
 });
 
 test('with two devices shut down, a folder reads as usual', TIMEOUT, async () => {
   for (const index of [4, 3]) await member(index).stop();
   await soon(async () => assert.equal((await member(0).ask('GET', '/v1/status')).json().counts.alive, 3));
   for (const words of [...readsOf('folder'), ...EXPORTS.map((format) => ['export', 'folder', ...format])]) {
-    const { code, err } = await ringleaf(...words);
-    assert.deepEqual([code, err], [0, ''], words.join(' '));
+    const { code, stderr } = await ringleaf(...words);
+    assert.deepEqual([code, stderr], [0, ''], words.join(' '));
   }
   assert.equal((await ringleaf('export', 'folder', '--format', 'files', '--dir', join(dir, 'folder'))).code, 0);
   assert.equal((await ringleaf('get', 'folder', 'absent')).code, 2);
@@ -95,10 +96,10 @@ test("with two devices off, a program's bucket fails unless an option accepts th
     ['export', 'program', '--format', 'files', '--dir', files],
   ];
   for (const words of [...readsOf('program'), ...exports]) {
-    const { code, out, err } = await ringleaf(...words);
+    const { code, stdout, stderr } = await ringleaf(...words);
     assert.equal(code, 4, words.join(' '));
-    assert.match(err, /couldn't reach m4, m5\..*--reachable/);
-    assert.doesNotMatch(out, /bolt|row-0/);
+    assert.match(stderr, /couldn't reach m4, m5\..*--reachable/);
+    assert.doesNotMatch(stdout, /bolt|row-0/);
   }
   assert.deepEqual([readFileSync(file, 'utf8'), existsSync(files)], ['earlier', false]);
   for (const words of [...readsOf('program'), ...exports])
@@ -131,14 +132,14 @@ test("an assistant's marked read fails unless it passes allowStale", TIMEOUT, as
 });
 
 test('every read at a removed member fails', TIMEOUT, async () => {
-  assert.equal((await run(member(1).dataDir, 'remove', 'm1', '--force')).code, 0);
+  assert.equal((await runCommand(member(1).dataDir, ['remove', 'm1', '--force'])).code, 0);
   await soon(async () => assert.equal((await member(0).ask('GET', '/v1/status')).json().membership.status, 'removed'));
   const lists = [['ls'], ['conflicts'], ['search', 'bolt'], ['titles'], ['export', 'folder']];
   lists.push(['comments', 'folder', 'row-1'], ['movements', 'folder', 'row-1']);
   for (const words of [...readsOf('folder'), ...lists, ['get', 'folder', 'absent'], ['watch', 'folder']]) {
-    const { code, err } = await ringleaf(...words);
+    const { code, stderr } = await ringleaf(...words);
     assert.equal(code, 4, words.join(' '));
-    assert.match(err, /no longer in the team/);
+    assert.match(stderr, /no longer in the team/);
   }
   for (const words of [...readsOf('folder'), ...lists])
     assert.equal((await ringleaf(...words, '--reachable')).code, 0, words.join(' '));

@@ -1,12 +1,13 @@
 // @tier ci
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { LAUNCHER, removeDir, soon, startMember, temporaryDir } from '../harness/member-harness.ts';
+import { startLocalMember } from '../harness/local-members.ts';
+import { LAUNCHER, removeDir, soon, temporaryDir } from '../harness/member-harness.ts';
 import { connectAssistant } from './assistant.ts';
 
 test('an assistant that starts first gets its tools, errors, and answers once the member runs', async (t) => {
   const dataDir = await temporaryDir();
-  let member = await startMember(dataDir, 'shop', ['--create-team', 'Shop', '--partitions', '8']);
+  let member = await startLocalMember(dataDir, 'shop', ['--create-team', 'Shop', '--partitions', '8']);
   t.after(async () => {
     await member.kill();
     await removeDir(dataDir);
@@ -32,7 +33,7 @@ test('an assistant that starts first gets its tools, errors, and answers once th
   }
 
   // Calls during the start must not settle on a wrong team or folder.
-  const starting = startMember(dataDir, 'shop', []).then((started) => (member = started));
+  const starting = startLocalMember(dataDir, 'shop', []).then((started) => (member = started));
   await soon(async () => assert.equal((await assistant.use('folders')).folders[0].bucket, 'stock')).finally(
     () => starting,
   );

@@ -1,33 +1,33 @@
 // @tier ci
 /** A member as an operator runs it: under a host name, probed and scraped. */
 import assert from 'node:assert/strict';
-import { execFile, spawn } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
-import { promisify } from 'node:util';
 import WebSocket from 'ws';
 import { allRoutes } from '../../../main/server/api/http/routes/index.ts';
 import { TIMEOUT } from '../../patience.ts';
-import { LAUNCHER, removeDir, soon, startMember, temporaryDir } from '../harness/member-harness.ts';
-import type { RunningMember } from '../harness/member-harness.ts';
+import { execCommand } from '../harness/commands.ts';
+import { startLocalMember } from '../harness/local-members.ts';
+import { LAUNCHER, removeDir, soon, temporaryDir, type ServingMember } from '../harness/member-harness.ts';
 
 const HOSTS = ['--http-host', 'NAS.example', '--http-host', 'localhost:9401'];
 const AS_TERMINAL = ['--import', 'data:text/javascript,process.stdout.isTTY=true'];
 const ANONYMOUS = { headers: { authorization: undefined } };
 
 let dir: string;
-let member: RunningMember;
+let member: ServingMember;
 
 async function ringleaf(...words: readonly string[]): Promise<string> {
-  return (await promisify(execFile)(process.execPath, [LAUNCHER, ...words, '--data-dir', member.dataDir])).stdout;
+  return (await execCommand(member.dataDir, words)).stdout;
 }
 
 before(async () => {
   dir = await temporaryDir();
   const first = ['--create-team', 'Test', '--partitions', '2', '--zone', 'attic', '--weight', '2'];
-  member = await startMember(join(dir, 'nas'), 'nas', [...first, ...HOSTS]);
+  member = await startLocalMember(join(dir, 'nas'), 'nas', [...first, ...HOSTS]);
 });
 
 after(async () => {
@@ -44,7 +44,7 @@ test('the named hosts are served, and no others', TIMEOUT, async () => {
 });
 
 test('a member without a team is healthy, but not ready', TIMEOUT, async (t) => {
-  const alone = await startMember(join(dir, 'alone'), 'alone');
+  const alone = await startLocalMember(join(dir, 'alone'), 'alone');
   t.after(() => alone.stop());
   const refusal = await alone.ask('GET', '/readyz', ANONYMOUS);
   assert.deepEqual([refusal.status, refusal.json().status], [503, 'no-team']);
@@ -56,7 +56,7 @@ test('a member without a team is healthy, but not ready', TIMEOUT, async (t) => 
 test('a metrics token opens only the metrics, until it is revoked', TIMEOUT, async () => {
   const { id, token } = JSON.parse(await ringleaf('tokens', 'create', 'Prometheus', '--metrics', '--json'));
   await member.stop();
-  member = await startMember(member.dataDir, 'nas', HOSTS);
+  member = await startLocalMember(member.dataDir, 'nas', HOSTS);
   const headers = { authorization: `Bearer ${token}` };
   assert.equal((await member.ask('GET', '/metrics', { headers })).status, 200);
   for (const { method, path } of allRoutes({} as never, {} as never, {} as never))

@@ -1,5 +1,5 @@
 // @tier ci
-/** Calls every operation of the OpenAPI document on real members, and checks each exchange against the document. */
+/** Calls every operation of the OpenAPI document on two members, and checks each exchange against the document. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
@@ -11,8 +11,9 @@ import { CALL_BYTES_MAX } from '../../../main/server/api/calls.ts';
 import { issueCertificate, saveCertificate, testAuthority } from '../../certificates.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { zipOf } from '../../unit/main/exchange/imports/archives.ts';
-import { removeDir, soon, startMember, temporaryDir, until } from '../harness/member-harness.ts';
-import type { Answer, RunningMember } from '../harness/member-harness.ts';
+import { startLocalMember } from '../harness/local-members.ts';
+import { removeDir, soon, temporaryDir, until, type ServingMember } from '../harness/member-harness.ts';
+import type { Answer } from '../harness/member-harness.ts';
 import { Conformance } from './openapi-conformance.ts';
 import { allSeeAll, answered } from '../harness/team-steps.ts';
 
@@ -25,8 +26,8 @@ const UNKNOWN_ID = '0123456789abcdef';
 const NEED_MDNS = ['askNeighbour 200', 'openDoor 200', 'answerDoor 200'];
 
 let dir: string;
-let anna: RunningMember;
-let ben: RunningMember;
+let anna: ServingMember;
+let ben: ServingMember;
 let conformance: Conformance;
 
 interface Options {
@@ -34,7 +35,7 @@ interface Options {
   readonly body?: object | string;
   readonly headers?: Readonly<Record<string, string>>;
   /** Default: Anna. */
-  readonly at?: RunningMember;
+  readonly at?: ServingMember;
   /** Default: 200. */
   readonly status?: number;
 }
@@ -64,8 +65,8 @@ const place = (key: string) => ({ bucket: 'notes', key });
 before(async () => {
   dir = await temporaryDir();
   await Promise.all([
-    startMember(join(dir, 'anna'), 'anna').then((member) => (anna = member)),
-    startMember(join(dir, 'ben'), 'ben').then((member) => (ben = member)),
+    startLocalMember(join(dir, 'anna'), 'anna').then((member) => (anna = member)),
+    startLocalMember(join(dir, 'ben'), 'ben').then((member) => (ben = member)),
   ]);
   conformance = new Conformance((await anna.ask('GET', '/v1/openapi.json')).json());
 }, TIMEOUT);

@@ -3,18 +3,19 @@
 import '../../unit/renderer/svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { Readable } from 'node:stream';
-import { execFile } from 'node:child_process';
 import { after, before, test } from 'node:test';
-import { promisify } from 'node:util';
 import { connect } from '../../../main/client/index.ts';
 import type { Api, QueryPage, SavedView, ViewFilter } from '../../../main/contract/index.ts';
 import { nameResolver } from '../../../main/shared/people/names.ts';
 import { providePeople } from '../../../renderer/client/people.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { SeededRandom } from '../../sim/world/random.ts';
-import { LAUNCHER, removeDir, soon, startMember, temporaryDir, type RunningMember } from '../harness/member-harness.ts';
-
+import { execCommand } from '../harness/commands.ts';
+import { startLocalMember } from '../harness/local-members.ts';
+import { LAUNCHER, removeDir, soon, temporaryDir, type ServingMember } from '../harness/member-harness.ts';
 import { openSocketApi } from '../harness/socket-api.ts';
+import { connectAssistant } from './assistant.ts';
+
 const { RecordTable } = await import('../../../renderer/workspace/table/record-table.svelte.ts');
 const { TableViews } = await import('../../../renderer/workspace/table/views/table-views.svelte.ts');
 const { UndoStack } = await import('../../../renderer/context/undo/undo-stack.svelte.ts');
@@ -53,7 +54,7 @@ const SEARCHES = ['bolt', 'ol', 'zeta', 'ada', '€', 'wahser', 'nothing like it
 const SORTED = ['', 'mixed', 'cost', 'absent', ...COLUMNS.map(({ field }) => field)];
 
 let dir: string;
-let member: RunningMember;
+let member: ServingMember;
 let api: Api;
 let closeSocket: () => void;
 let views: readonly SavedView[];
@@ -65,8 +66,7 @@ const csvKeys = (csv: string): readonly string[] =>
     .split('\r\n')
     .slice(1, -1)
     .map((line) => line.split(',')[0] ?? '');
-const run = (...args: string[]) =>
-  promisify(execFile)(process.execPath, [LAUNCHER, ...args, '--data-dir', member.dataDir]);
+const run = (...args: string[]) => execCommand(member.dataDir, args);
 
 function put(bucket: string, records: readonly (readonly [string, object])[]) {
   const puts = records.map(([key, values]) => ({
@@ -110,7 +110,14 @@ function randomView(at: number): SavedView {
 
 before(async () => {
   dir = await temporaryDir();
-  member = await startMember(dir, 'queries', ['--create-team', 'Queries', '--partitions', '16', '--person', 'Ada']);
+  member = await startLocalMember(dir, 'queries', [
+    '--create-team',
+    'Queries',
+    '--partitions',
+    '16',
+    '--person',
+    'Ada',
+  ]);
   ({ api, close: closeSocket } = await openSocketApi(member));
   const { people, me } = await api.mergePeople({ from: 'Ada L', to: 'Ada' });
   providePeople({ resolve: nameResolver(people), me });
@@ -241,21 +248,10 @@ test('HTTP, the client, the command line and MCP report a doubtful filter', TIME
   await Readable.from(client.bucket('Stock').query({ where })).toArray();
   assert.match(mock.calls.map((call) => String(call.arguments[0])).join(), meant);
 
-  const mcp = run('mcp', '--bucket', 'Stock');
-  t.after(() => mcp.child.kill());
-  const clientInfo = { name: 'test', version: '1' };
-  const requests = [
-    { id: 1, method: 'initialize', params: { protocolVersion: '2025-06-18', capabilities: {}, clientInfo } },
-    { id: 2, method: 'tools/call', params: { name: 'query', arguments: { bucket: 'Stock', where } } },
-  ];
-  // The server drops unanswered requests when its input ends.
-  let answered = '';
-  mcp.child.stdout?.on('data', (chunk: string) => {
-    answered += chunk;
-    if (answered.split('\n').length > requests.length) mcp.child.stdin?.end();
-  });
-  mcp.child.stdin?.write(requests.map((request) => `${JSON.stringify({ jsonrpc: '2.0', ...request })}\n`).join(''));
-  assert.match((await mcp).stdout, meant);
+  const options = ['--bucket', 'Stock', '--data-dir', member.dataDir];
+  const assistant = await connectAssistant([process.execPath, LAUNCHER, 'mcp', ...options]);
+  t.after(() => assistant.client.close());
+  assert.match((await assistant.attempt('query', { bucket: 'Stock', where })).text, meant);
 });
 
 test('an option that refuses a unit names the number to write', TIMEOUT, async () => {

@@ -6,23 +6,24 @@ import { memberAt } from '../../../main/cli/invocation.ts';
 import { bucketSchema, writingTools } from '../../../main/cli/mcp/tools.ts';
 import { ConnectionLost, type MemberRequest } from '../../../main/cli/connection/member-client.ts';
 import { TIMEOUT } from '../../patience.ts';
-import { removeDir, type RunningMember, startTeam, temporaryDir } from '../harness/member-harness.ts';
+import { startLocalTeam } from '../harness/local-members.ts';
+import { removeDir, temporaryDir, type ServingMember } from '../harness/member-harness.ts';
 import { writeToAll } from '../harness/team-steps.ts';
 
 const KEYS = '/v1/buckets/stock/keys';
 
 let dir: string;
-let members: RunningMember[] = [];
+let members: ServingMember[] = [];
 before(async () => {
   dir = await temporaryDir();
-  members = await startTeam(dir, 2);
+  members = await startLocalTeam(dir, 2);
 }, TIMEOUT);
 after(async () => {
   await Promise.all(members.map((member) => member.kill()));
   await removeDir(dir);
 });
 
-const ada = (): RunningMember => members[0] ?? assert.fail();
+const ada = (): ServingMember => members[0] ?? assert.fail();
 const stockOf = async (key: string) => (await ada().ask('GET', `${KEYS}/${key}?r=one`)).json().stock;
 
 /** Creates a row, and returns a function that takes 5 with the tool `patch`. `onAnswer` runs after each request. */

@@ -1,20 +1,28 @@
 // @tier ci
-/** Scoped tokens and `X-Scope` on a real member. Everything about the hidden bucket has the word "zebra". */
+/** Scoped tokens and `X-Scope` on one member. Everything about the hidden bucket has the word "zebra". */
 import assert from 'node:assert/strict';
-import { execFile } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { readFile, stat } from 'node:fs/promises';
 import { get, type IncomingMessage } from 'node:http';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
-import { promisify } from 'node:util';
 import WebSocket from 'ws';
 import { connect } from '../../../main/client/index.ts';
 import { allRoutes } from '../../../main/server/api/http/routes/index.ts';
 import { TIMEOUT } from '../../patience.ts';
-import { ask, LAUNCHER, removeDir, socketOf, soon, startMember, temporaryDir } from '../harness/member-harness.ts';
-import type { Answer, RunningMember } from '../harness/member-harness.ts';
+import { execCommand } from '../harness/commands.ts';
+import { startLocalMember } from '../harness/local-members.ts';
+import {
+  ask,
+  removeDir,
+  socketOf,
+  soon,
+  startMember,
+  temporaryDir,
+  type ServingMember,
+} from '../harness/member-harness.ts';
+import type { Answer } from '../harness/member-harness.ts';
 
 type Headers = Readonly<Record<string, string>>;
 
@@ -27,7 +35,7 @@ const JSON_TYPE = 'application/json';
 const ROUTES = allRoutes({} as never, {} as never, {} as never);
 
 let dir: string;
-let member: RunningMember;
+let member: ServingMember;
 let reader: Headers;
 let writer: Headers;
 let hiddenId: string;
@@ -59,8 +67,7 @@ const move = (from: string, to: string, folder = false) => {
   const [source, target] = [from, to].map((name) => ({ bucket: name.split(':')[0], key: name.split(':')[1] }));
   return ok('POST /v1/move', {}, { from: source, to: target, ...(folder && { folder }) });
 };
-const start = (): Promise<RunningMember> =>
-  startMember(join(dir, 'm'), 'm', ['--create-team', 'Test', '--partitions', '8']);
+const start = () => startLocalMember(join(dir, 'm'), 'm', ['--create-team', 'Test', '--partitions', '8']);
 
 before(async () => {
   dir = await temporaryDir();
@@ -369,8 +376,7 @@ test('a watch shows only the scope, and ends with its token', TIMEOUT, async () 
 });
 
 test('the client and the command line manage tokens, and the client connects with one', TIMEOUT, async (t) => {
-  const cli = async (...words: string[]) =>
-    (await promisify(execFile)(process.execPath, [LAUNCHER, 'tokens', ...words, '--data-dir', member.dataDir])).stdout;
+  const cli = async (...words: string[]) => (await execCommand(member.dataDir, ['tokens', ...words])).stdout;
   const owner = await connect({ dataDir: member.dataDir });
   t.after(() => owner.close());
   const script = await connect({ url: member.url, token: await cli('create', 'Scanner', 'Ours', '--write') });
@@ -390,10 +396,13 @@ test('the client and the command line manage tokens, and the client connects wit
 });
 
 test('only a hash is stored, and it outlives a crash', TIMEOUT, async () => {
+  await member.stop();
+  const crashing = await startMember(member.dataDir, 'm');
+  member = crashing;
   const { token } = await issue(OURS);
   const file = join(member.dataDir, 'tokens.json');
   await ok('GET /v1/buckets', bearer({ token }));
-  assert.ok(!((await readFile(file, 'utf8')) + member.log()).includes(token.slice(-32)));
+  assert.ok(!((await readFile(file, 'utf8')) + crashing.log()).includes(token.slice(-32)));
   if (process.platform !== 'win32') assert.equal((await stat(file)).mode & 0o777, 0o600);
   await member.kill();
   member = await start();

@@ -8,8 +8,8 @@ import { parseStartOptions } from '../../../main/base/device/options.ts';
 import type { Parts } from '../../../main/base/engine/engine.ts';
 import { connect } from '../../../main/client/index.ts';
 import { MemberGroup } from '../../../main/server/member/member-group.ts';
-import { realParts } from '../../../main/server/member/parts.ts';
 import { PATIENCE_MS } from '../../patience.ts';
+import { localParts } from '../harness/local-members.ts';
 import { removeDir, soon, temporaryDir } from '../harness/member-harness.ts';
 
 const LONG = { timeout: 4 * PATIENCE_MS };
@@ -21,15 +21,15 @@ async function start(t: TestContext, args = ['--create-team', 'Test', '--partiti
   const dataDir = join(dir, 'd');
   const [paused, resumed] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   const conversion: Parts['conversion'] = {
-    ...realParts.conversion,
+    ...localParts.conversion,
     async convertStore(options) {
       paused.resolve();
       await resumed.promise;
-      await realParts.conversion.convertStore(options);
+      await localParts.conversion.convertStore(options);
     },
   };
   const options = parseStartOptions(['--data-dir', dataDir, ...LOCAL, ...args], {});
-  const group = new MemberGroup({ options, log: () => undefined, keychain, parts: { ...realParts, conversion } });
+  const group = new MemberGroup({ options, log: () => undefined, keychain, parts: { ...localParts, conversion } });
   t.after(() => {
     resumed.resolve();
     return group.stop().then(() => removeDir(dir));

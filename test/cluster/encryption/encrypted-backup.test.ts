@@ -1,5 +1,5 @@
 // @tier ci
-/** The backups of an encrypted device, through the commands of real members. */
+/** The backups of an encrypted device, through the command line. */
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
@@ -9,15 +9,18 @@ import { test } from 'node:test';
 import { promisify } from 'node:util';
 import { TIMEOUT } from '../../patience.ts';
 import { findPlainText } from '../../plain-text.ts';
+import { execCommand } from '../harness/commands.ts';
 import { protectKey, setEncryption } from '../harness/encryption-steps.ts';
-import { LAUNCHER, removeDir, startMember, temporaryDir } from '../harness/member-harness.ts';
+import { startLocalMember } from '../harness/local-members.ts';
+import { LAUNCHER, removeDir, temporaryDir } from '../harness/member-harness.ts';
 
 const SECRET = 'quince and medlar';
 const NOTE = '/v1/buckets/Aquamarine/keys/Zanzibarite.md';
 const FILE = '/v1/buckets/Aquamarine/keys/Tanzanite.txt';
 const newTeam = (name: string) => ['--create-team', name, '--partitions', '4'];
 
-function ringleaf(dataDir: string, args: readonly string[], passphrase = '') {
+function ringleaf(dataDir: string, args: readonly string[], passphrase?: string) {
+  if (passphrase === undefined) return execCommand(dataDir, args);
   const env = { ...process.env, RINGLEAF_BACKUP_PASSPHRASE: passphrase };
   return promisify(execFile)(process.execPath, [LAUNCHER, ...args, '--data-dir', dataDir], { env });
 }
@@ -27,7 +30,7 @@ test('an encrypted backup restores on a new device with nothing but its passphra
   const [lost, fresh] = [join(dir, 'lost'), join(dir, 'fresh')];
   const [drive, moved] = [join(dir, 'drive'), join(dir, 'moved')];
   const text = `Alexandrite ${randomBytes(1_000_000).toString('hex')}`;
-  let member = await startMember(lost, 'laptop', newTeam('Labradorite'));
+  let member = await startLocalMember(lost, 'laptop', newTeam('Labradorite'));
   t.after(() => member.kill().then(() => removeDir(dir)));
   await member.ask('PUT', NOTE, { body: 'Chrysoberyl' });
   await member.ask('PUT', FILE, { body: text });
@@ -54,7 +57,7 @@ test('an encrypted backup restores on a new device with nothing but its passphra
   await member.kill();
   await removeDir(lost);
   await rename(drive, moved);
-  member = await startMember(fresh, 'desk', newTeam('Grove'));
+  member = await startLocalMember(fresh, 'desk', newTeam('Grove'));
   const [{ file }] = JSON.parse((await ringleaf(fresh, ['backups', 'list', moved, '--json'])).stdout).backups;
   await assert.rejects(ringleaf(fresh, ['import', file], 'something else'), { stderr: /Incorrect passphrase/ });
   await ringleaf(fresh, ['import', file], SECRET);

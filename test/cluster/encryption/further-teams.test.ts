@@ -9,7 +9,9 @@ import type { LocalTeam } from '../../../main/contract/index.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { findPlainText } from '../../plain-text.ts';
 import { Device } from '../../unit/main/exchange/other-teams/device.ts';
+import { execCommand } from '../harness/commands.ts';
 import { PASSPHRASE, protectKey, setEncryption } from '../harness/encryption-steps.ts';
+import { localParts } from '../harness/local-members.ts';
 import { ask, type AskOptions, LAUNCHER, socketOf, soon } from '../harness/member-harness.ts';
 
 const SECRET = 'zanzibarite';
@@ -25,15 +27,18 @@ function memberOf({ dataDir }: { readonly dataDir: string }) {
   return member;
 }
 
-function command({ dataDir }: Device, args: readonly string[], env = {}, input = '') {
-  const argv = [LAUNCHER, ...args, '--data-dir', dataDir];
-  const running = promisify(execFile)(process.execPath, argv, { env: { ...process.env, ...env } });
-  running.child.stdin?.end(input);
+function commandWithPassphrase({ dataDir }: Device, args: readonly string[]) {
+  const env = { ...process.env, RINGLEAF_PASSPHRASE: PASSPHRASE };
+  const running = promisify(execFile)(process.execPath, [LAUNCHER, ...args, '--data-dir', dataDir], { env });
+  running.child.stdin?.end();
   return running;
 }
 
 test('over HTTP, a further team is encrypted before it joins, or somebody declines', TIMEOUT, async (t) => {
-  const [laptop, club] = await Promise.all([Device.start(t), Device.start(t, 'Club')]);
+  const [laptop, club] = await Promise.all([
+    Device.start(t, 'Office', localParts),
+    Device.start(t, 'Club', localParts),
+  ]);
   const add = (params: object) => memberOf(laptop).send('POST', '/v1/teams', params);
   assert.match((await add({ name: 'Mine', encrypt: true })).json().message, TEAM_CHOICES);
   await laptop.encrypt(PASSPHRASE);
@@ -72,7 +77,10 @@ test(
   'a plain member that was removed needs the choice too, also while the other team is locked',
   TIMEOUT,
   async (t) => {
-    const [laptop, club] = await Promise.all([Device.start(t), Device.start(t, 'Club')]);
+    const [laptop, club] = await Promise.all([
+      Device.start(t, 'Office', localParts),
+      Device.start(t, 'Club', localParts),
+    ]);
     const joined = await laptop.window()('addTeam', { invite: (await club.window()('invite', {})).invite });
     const call = laptop.window(joined.id);
     await laptop.encrypt(PASSPHRASE);
@@ -90,16 +98,16 @@ test(
 );
 
 test('a script encrypts a further team with its own unlock words', TIMEOUT, async (t) => {
-  const laptop = await Device.start(t);
+  const laptop = await Device.start(t, 'Office', localParts);
   await laptop.encrypt(PASSPHRASE);
   const create = ['teams', 'create', 'Mine'];
-  await assert.rejects(command(laptop, create), { code: 1, stderr: TEAM_CHOICES });
+  await assert.rejects(execCommand(laptop.dataDir, create), { code: 1, stderr: TEAM_CHOICES });
   const encrypted = [...create, '--encrypt', 'true', '--json'];
-  await assert.rejects(command(laptop, encrypted), { code: 1, stderr: /RINGLEAF_PASSPHRASE/ });
-  const offer = await command(laptop, encrypted, { RINGLEAF_PASSPHRASE: PASSPHRASE }).catch((error) => error);
+  await assert.rejects(execCommand(laptop.dataDir, encrypted), { code: 1, stderr: /RINGLEAF_PASSPHRASE/ });
+  const offer = await commandWithPassphrase(laptop, encrypted).catch((error) => error);
   assert.equal(offer.code, 1);
   const { words } = JSON.parse(offer.stdout);
-  const team: LocalTeam = JSON.parse((await command(laptop, encrypted, {}, words)).stdout);
+  const team: LocalTeam = JSON.parse((await execCommand(laptop.dataDir, encrypted, { input: words })).stdout);
   const check = (id: string) => laptop.window(id)('setDataEncryption', { enabled: true, words });
   await check(team.id);
   await assert.rejects(check('first'), { code: 'BAD_REQUEST' });

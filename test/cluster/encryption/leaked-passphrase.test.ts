@@ -9,9 +9,10 @@ import { offer } from '../../../main/server/member/team-slot.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { Device } from '../../unit/main/exchange/other-teams/device.ts';
 import { PASSPHRASE } from '../harness/encryption-steps.ts';
+import { localParts } from '../harness/local-members.ts';
 
 test('an earlier key file opens the data until encryption is switched off and on', TIMEOUT, async (t) => {
-  const device = await Device.start(t);
+  const device = await Device.start(t, 'Office', localParts);
   await device.encrypt(PASSPHRASE);
   const backup = join(device.root, 'backup');
   cpSync(join(device.dataDir, 'identity.key'), join(backup, 'identity.key'));

@@ -1,23 +1,18 @@
 // @tier ci
 /** An encrypted member that is started without a terminal, and the plain teams beside it. */
 import assert from 'node:assert/strict';
-import { execFile, spawn } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
-import { promisify } from 'node:util';
 import { TIMEOUT } from '../../patience.ts';
 import { Device } from '../../unit/main/exchange/other-teams/device.ts';
+import { execCommand } from '../harness/commands.ts';
 import { PASSPHRASE } from '../harness/encryption-steps.ts';
+import { localParts } from '../harness/local-members.ts';
 import { ask, LAUNCHER, socketOf, soon, until } from '../harness/member-harness.ts';
 
 const LOCAL = ['--listen', '/ip4/127.0.0.1/tcp/0', '--no-mdns', '--no-dht'];
-
-function command(dataDir: string, args: readonly string[], input = '') {
-  const running = promisify(execFile)(process.execPath, [LAUNCHER, ...args, '--data-dir', dataDir]);
-  running.child.stdin?.end(input);
-  return running;
-}
 
 /** Runs `use` on a service, which must then exit with `code`. It is stopped if that is 0. */
 async function withService(
@@ -50,7 +45,7 @@ async function warningOf(call: ReturnType<Device['window']>, team: string): Prom
 }
 
 async function lockedDevice(t: TestContext) {
-  const device = await Device.start(t);
+  const device = await Device.start(t, 'Office', localParts);
   await device.encrypt(PASSPHRASE);
   const plain = await device.window()('addTeam', { name: 'Plain', encrypt: false });
   await device.stop();
@@ -58,14 +53,17 @@ async function lockedDevice(t: TestContext) {
 }
 
 test('the commands warn of a service that cannot start, and of a copy into a plain team', TIMEOUT, async (t) => {
-  const device = await Device.start(t);
+  const device = await Device.start(t, 'Office', localParts);
   const [call, { dataDir }] = [device.window(), device];
   await call('put', { bucket: 'b', key: 'k', value: 'text', encoding: 'utf8', contentType: 'text/plain' });
   await call('protectKey', { passphrase: PASSPHRASE });
   const { words } = await call('setDataEncryption', { enabled: true });
-  assert.match((await command(dataDir, ['encrypt', 'on'], words)).stderr, /service.*RINGLEAF_PASSPHRASE_FILE/);
-  await command(dataDir, ['teams', 'create', 'Mine', '--encrypt', 'false']);
-  assert.match((await command(dataDir, ['copy-to', 'Mine', 'b', 'k'])).stderr, /“Mine” isn’t encrypted/);
+  assert.match(
+    (await execCommand(dataDir, ['encrypt', 'on'], { input: words })).stderr,
+    /service.*RINGLEAF_PASSPHRASE_FILE/,
+  );
+  await execCommand(dataDir, ['teams', 'create', 'Mine', '--encrypt', 'false']);
+  assert.match((await execCommand(dataDir, ['copy-to', 'Mine', 'b', 'k'])).stderr, /“Mine” isn’t encrypted/);
   const { id, dataDir: path } = (await call('teams', {})).teams[1] ?? assert.fail();
   assert.deepEqual((await call('dataEncryption', {})).staysPlain, [{ kind: 'team', path }]);
   const mine = device.window(id);
@@ -82,7 +80,7 @@ test('the commands warn of a service that cannot start, and of a copy into a pla
 });
 
 test('a copy between two plain teams warns only if a third team is encrypted', TIMEOUT, async (t) => {
-  const device = await Device.start(t);
+  const device = await Device.start(t, 'Office', localParts);
   const { id } = await device.window()('addTeam', { name: 'Club' });
   await device.window()('addTeam', { name: 'Mine' });
   const club = device.window(id);
@@ -91,7 +89,7 @@ test('a copy between two plain teams warns only if a third team is encrypted', T
   await device.encrypt(PASSPHRASE);
   assert.match((await warningOf(club, 'Mine')) ?? '', /“Mine” isn’t encrypted/);
   await device.restart();
-  const { stdout, stderr } = await command(device.dataDir, ['copy-to', 'Mine', 'b', 'k', '--team', id]);
+  const { stdout, stderr } = await execCommand(device.dataDir, ['copy-to', 'Mine', 'b', 'k', '--team', id]);
   assert.match(stderr, /“Mine” isn’t encrypted/);
   assert.doesNotMatch(stdout, /encrypted/);
 });

@@ -1,31 +1,31 @@
 // @tier ci
 /** The options that let one of three members work alone, over HTTP, from the command line and in the client. */
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
 import { after, before, test } from 'node:test';
 import { connect } from '../../../main/client/index.ts';
 import { TIMEOUT } from '../../patience.ts';
-import { LAUNCHER, removeDir, startTeam, temporaryDir } from '../harness/member-harness.ts';
-import type { Answer, RunningMember } from '../harness/member-harness.ts';
+import { runCommand } from '../harness/commands.ts';
+import { startLocalTeam } from '../harness/local-members.ts';
+import { removeDir, temporaryDir, type ServingMember } from '../harness/member-harness.ts';
+import type { Answer } from '../harness/member-harness.ts';
 import { writeToAll } from '../harness/team-steps.ts';
 
 const FILE = 'x'.repeat(1024 * 1024 + 1);
 const JSON_TYPE = { 'content-type': 'application/json' };
 
 let dir = '';
-let members: RunningMember[] = [];
+let members: ServingMember[] = [];
 let fileDot = '';
 let earlierDot = '';
 
-const ada = (): RunningMember => members[0] ?? assert.fail();
+const ada = (): ServingMember => members[0] ?? assert.fail();
 const path = (key: string): string => `/v1/buckets/b/keys/${key}`;
 const get = (key: string): Promise<Answer> => ada().ask('GET', path(key));
-const cli = (...args: string[]) =>
-  spawnSync(process.execPath, [LAUNCHER, ...args, '--data-dir', ada().dataDir], { encoding: 'utf8' });
+const cli = (...args: string[]) => runCommand(ada().dataDir, args);
 
 before(async () => {
   dir = await temporaryDir();
-  members = await startTeam(dir, 3);
+  members = await startLocalTeam(dir, 3);
   for (const key of ['http', 'cli', 'client', 'deleted'])
     await writeToAll(ada(), path(key), { headers: JSON_TYPE, body: '{"n":1,"old":true}' });
   for (const key of ['file', 'replaced']) await writeToAll(ada(), path(key), { body: FILE });
@@ -59,8 +59,8 @@ test('QP-130 commands that read before they write work alone with --w any', TIME
     ['patch', 'b', 'cli', '--set', 't=a', '--unset', 'old', '--add', 'n=2'],
     ['del', 'b', 'deleted'],
   ]) {
-    const { status, stderr } = cli(...words, '--w', 'any');
-    assert.equal(status, 0, stderr);
+    const { code, stderr } = await cli(...words, '--w', 'any');
+    assert.equal(code, 0, stderr);
   }
   assert.deepEqual((await get('cli?r=one')).json(), { n: 3, t: 'a' });
   assert.equal((await get('deleted?r=one')).status, 404);
@@ -107,17 +107,17 @@ test('QP-107 a refused read names the option that reads anyway', TIMEOUT, async 
   const batch = await ada().ask('POST', '/v1/buckets/b/batch', { body: '{"gets":["replaced"]}' });
   assert.equal(batch.json().gets[0].message, message);
   assert.equal((await get('replaced?r=one')).text, 'short');
-  const refused = cli('get', 'b', 'replaced');
-  assert.equal(refused.status, 4);
+  const refused = await cli('get', 'b', 'replaced');
+  assert.equal(refused.code, 4);
   assert.match(refused.stderr, / Use --r one to read /);
-  assert.equal(cli('get', 'b', 'replaced', '--r', 'one').stdout, 'short');
+  assert.equal((await cli('get', 'b', 'replaced', '--r', 'one')).stdout, 'short');
 });
 
-test('a refused write names the option that writes anyway', TIMEOUT, () => {
-  const refused = cli('put', 'b', 'advised', 'x');
-  assert.equal(refused.status, 4);
+test('a refused write names the option that writes anyway', TIMEOUT, async () => {
+  const refused = await cli('put', 'b', 'advised', 'x');
+  assert.equal(refused.code, 4);
   assert.match(refused.stderr, / use --fallback to write /);
-  assert.equal(cli('put', 'b', 'advised', 'x', '--fallback').status, 0);
+  assert.equal((await cli('put', 'b', 'advised', 'x', '--fallback')).code, 0);
 });
 
 test('QP-132 a table is imported alone with fallback, and exported with reachable', TIMEOUT, async () => {

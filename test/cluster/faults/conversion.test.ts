@@ -1,7 +1,6 @@
 // @tier ci
-/** Real members that encrypt and decrypt their data folder: the command, `kill -9` and a full disk. */
+/** Members that encrypt and decrypt their data folder: the command, `kill -9` and a full disk. */
 import assert from 'node:assert/strict';
-import { execFile } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { existsSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,7 +8,9 @@ import { test, type TestContext } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { PATIENCE_MS } from '../../patience.ts';
 import { findPlainText } from '../../plain-text.ts';
+import { runCommand } from '../harness/commands.ts';
 import { protectKey, setEncryption, UNLOCKING_NODE } from '../harness/encryption-steps.ts';
+import { startLocalMember } from '../harness/local-members.ts';
 import {
   LAUNCHER,
   removeDir,
@@ -18,6 +19,7 @@ import {
   startMember,
   temporaryDir,
   until,
+  type ServingMember,
 } from '../harness/member-harness.ts';
 import { LINUX, smallDisk } from '../harness/small-disk.ts';
 import { answered, writeToAll } from '../harness/team-steps.ts';
@@ -29,10 +31,13 @@ const CONTENT = Buffer.concat([Buffer.from(MARKER), randomBytes(3_000_000)]);
 const DISK_BYTES = 300 * 1024 * 1024;
 const MOMENTS = ['store.converting/folders/store', 'store.to-DIRECTION.committed'];
 
+type Start<Member> = (dataDir: string, machine: string, args: readonly string[]) => Promise<Member>;
+
+const startProcess: Start<RunningMember> = (...args) => startMember(...args, LAUNCHER, UNLOCKING_NODE);
+
 /** A team of one with a file. `restart` replaces `member`. */
-async function deviceIn(t: TestContext, dataDir: string) {
-  const start = () =>
-    startMember(dataDir, 'desk', ['--create-team', 'Test', '--partitions', '8'], LAUNCHER, UNLOCKING_NODE);
+async function deviceIn<Member extends ServingMember>(t: TestContext, dataDir: string, startOne: Start<Member>) {
+  const start = () => startOne(dataDir, 'desk', ['--create-team', 'Test', '--partitions', '8']);
   const device = {
     member: await start(),
     async restart() {
@@ -53,9 +58,9 @@ async function deviceIn(t: TestContext, dataDir: string) {
   return device;
 }
 
-async function temporaryDevice(t: TestContext) {
+async function temporaryDevice<Member extends ServingMember>(t: TestContext, startOne: Start<Member>) {
   const dir = await temporaryDir();
-  return deviceIn(t, join(dir, 'd')).finally(() => t.after(() => removeDir(dir)));
+  return deviceIn(t, join(dir, 'd'), startOne).finally(() => t.after(() => removeDir(dir)));
 }
 
 /** Starts a conversion, and resolves when the file `moment` exists. On a busy machine, the conversion may have ended. */
@@ -76,13 +81,12 @@ async function hasEnded(member: RunningMember): Promise<boolean> {
 }
 
 test('the command encrypts and decrypts from a script', LINUX, async (t) => {
-  const device = await temporaryDevice(t);
+  const device = await temporaryDevice(t, startLocalMember);
   const { dataDir } = device.member;
-  const encrypt = (args: readonly string[], input = '') =>
-    new Promise<{ code: unknown; out: string }>((resolve) => {
-      const all = [LAUNCHER, 'encrypt', ...args, '--data-dir', dataDir];
-      execFile(process.execPath, all, (error, out) => resolve({ code: error?.code ?? 0, out })).stdin?.end(input);
-    });
+  const encrypt = async (args: readonly string[], input?: string) => {
+    const { code, stdout } = await runCommand(dataDir, ['encrypt', ...args], { input });
+    return { code, out: stdout };
+  };
   const { words } = JSON.parse((await encrypt(['on', '--json'])).out);
   assert.deepEqual(await encrypt(['on']), { code: 1, out: `${words}\n` });
   assert.equal((await encrypt(['on'], 'other words')).code, 1);
@@ -94,7 +98,7 @@ test('the command encrypts and decrypts from a script', LINUX, async (t) => {
 });
 
 test('a conversion survives kill -9 before and after its commit', LINUX, async (t) => {
-  const device = await temporaryDevice(t);
+  const device = await temporaryDevice(t, startProcess);
   for (const enabled of [true, false])
     for (const moment of MOMENTS) {
       await convertUntil(device.member, enabled, moment);
@@ -108,7 +112,7 @@ test('a conversion survives kill -9 before and after its commit', LINUX, async (
 });
 
 test('a conversion keeps acknowledged writes, and refuses others as retryable', LINUX, async (t) => {
-  const { member } = await temporaryDevice(t);
+  const { member } = await temporaryDevice(t, startLocalMember);
   const statuses = new Map<string, number>();
   let isDone = false;
   const write = async (writer: number): Promise<void> => {
@@ -129,12 +133,12 @@ test('a conversion keeps acknowledged writes, and refuses others as retryable', 
 });
 
 test('no second process opens the folder while its store is closed', LINUX, async (t) => {
-  const { member } = await temporaryDevice(t);
+  const { member } = await temporaryDevice(t, startProcess);
   await convertUntil(member, true, 'store.converting/files');
   member.child.kill('SIGSTOP');
   // Without the socket, only the lock protects the folder.
   rmSync(socketOf(member.dataDir));
-  const second = startMember(member.dataDir, 'desk', [], LAUNCHER, UNLOCKING_NODE).then((started) => started.kill());
+  const second = startLocalMember(member.dataDir, 'desk').then((started) => started.kill());
   await assert.rejects(second, /Ringleaf is already running/);
   member.child.kill('SIGCONT');
   await setEncryption(member, true);
@@ -144,7 +148,7 @@ test('no second process opens the folder while its store is closed', LINUX, asyn
 // @needs namespaces
 test('a conversion survives a disk that fills up, also with a kill', LINUX, async (t) => {
   const { disk } = await smallDisk(t, DISK_BYTES);
-  const device = await deviceIn(t, join(disk, 'd'));
+  const device = await deviceIn(t, join(disk, 'd'), startProcess);
   const filler = Buffer.alloc(DISK_BYTES);
   for (const enabled of [true, false])
     for (const moment of MOMENTS)

@@ -1,7 +1,7 @@
 // @tier ci
 /** What a real member and its teammates report while its disk hangs, or its process is stopped. */
 import assert from 'node:assert/strict';
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
@@ -9,28 +9,32 @@ import { connect } from '../../../main/client/index.ts';
 import type { DoctorReport, MemberInfo } from '../../../main/contract/index.ts';
 import { PATIENCE_MS, TIMEOUT } from '../../patience.ts';
 import { SKIP } from '../../systems.ts';
+import { runCommand } from '../harness/commands.ts';
+import { startLocalTeam } from '../harness/local-members.ts';
 import {
   LAUNCHER,
   removeDir,
   type RunningMember,
   soon,
   startMember,
-  startTeam,
   temporaryDir,
+  type ServingMember,
 } from '../harness/member-harness.ts';
 
 const OPTIONS = { ...TIMEOUT, skip: SKIP.withoutShell };
 const BLOCKABLE = [process.execPath, '--import', new URL('../harness/blocked-pool.ts', import.meta.url).href];
 
 let dir: string;
-const members: RunningMember[] = [];
-const member = (index: number): RunningMember => members[index] ?? assert.fail();
+let hung: RunningMember;
+const members: ServingMember[] = [];
+const member = (index: number): ServingMember => members[index] ?? assert.fail();
 
 before(async () => {
   dir = await temporaryDir();
-  members.push(...(await startTeam(dir, 2)));
+  members.push(...(await startLocalTeam(dir, 2)));
   const { invite } = (await member(0).ask('POST', '/v1/invites')).json();
-  members.push(await startMember(join(dir, 'm3'), 'm3', ['--join', invite], LAUNCHER, BLOCKABLE));
+  hung = await startMember(join(dir, 'm3'), 'm3', ['--join', invite], LAUNCHER, BLOCKABLE);
+  members.push(hung);
   for (const one of members)
     await soon(async () => {
       const states = (await membersAt(one)).map(({ status, liveness }) => `${status} ${liveness}`);
@@ -43,17 +47,17 @@ after(async () => {
   await removeDir(dir);
 });
 
-const ask = (at: RunningMember, path: string) => at.ask('GET', path, { signal: AbortSignal.timeout(10_000) });
-const membersAt = async (at: RunningMember): Promise<MemberInfo[]> => (await ask(at, '/v1/members')).json();
-const symptomsAt = async (at: RunningMember) => (await membersAt(at)).find(({ name }) => name === 'm3')?.symptoms ?? [];
-const findingsAt = async (at: RunningMember): Promise<string[]> =>
+const ask = (at: ServingMember, path: string) => at.ask('GET', path, { signal: AbortSignal.timeout(10_000) });
+const membersAt = async (at: ServingMember): Promise<MemberInfo[]> => (await ask(at, '/v1/members')).json();
+const symptomsAt = async (at: ServingMember) => (await membersAt(at)).find(({ name }) => name === 'm3')?.symptoms ?? [];
+const findingsAt = async (at: ServingMember): Promise<string[]> =>
   ((await ask(at, '/v1/doctor')).json() as DoctorReport).findings.map(({ id }) => id);
 
 test(
   'a member whose thread pool is blocked reports a hung disk, loses its clients and recovers',
   OPTIONS,
   async (t) => {
-    const [healthy, hung] = [member(0), member(2)];
+    const healthy = member(0);
     const client = await connect({ members: [hung, healthy].map(({ url, token }) => ({ url, token })) });
     t.after(() => client.close());
     const bucket = client.bucket<number>('counts');
@@ -77,8 +81,8 @@ test(
     assert.equal((await ask(hung, '/healthz')).status, 200);
     const { text } = await ask(hung, '/metrics');
     for (const line of [/^ringleaf_ready 0$/m, /^ringleaf_disk_hung 1$/m]) assert.match(text, line);
-    const doctor = spawnSync(process.execPath, [LAUNCHER, 'doctor', '--data-dir', hung.dataDir], { encoding: 'utf8' });
-    assert.equal(doctor.status, 4);
+    const doctor = await runCommand(hung.dataDir, ['doctor']);
+    assert.equal(doctor.code, 4);
     assert.match(doctor.stdout, /^PROBLEM +The disk isn’t responding/);
     await soon(async () => assert.deepEqual(await symptomsAt(healthy), ['disk-hung']));
 
@@ -92,10 +96,10 @@ test(
 );
 
 test('teammates report a stopped process as silent', OPTIONS, async () => {
-  member(2).child.kill('SIGSTOP');
+  hung.child.kill('SIGSTOP');
   await soon(async () => assert.ok((await findingsAt(member(0))).includes('dial-silent')));
   assert.deepEqual(await symptomsAt(member(0)), ['silent']);
-  member(2).child.kill('SIGCONT');
+  hung.child.kill('SIGCONT');
   await soon(async () => assert.ok(!(await findingsAt(member(0))).includes('dial-silent')));
   assert.ok(!(await symptomsAt(member(0))).includes('silent'));
 });

@@ -40,6 +40,11 @@ export interface RunningMember extends SeatedMember {
   readonly token: string;
 }
 
+/** What a member process and a member in the test's own process have in common. */
+export interface ServingMember extends Omit<RunningMember, 'child' | 'log' | 'stop'> {
+  stop(): Promise<unknown>;
+}
+
 /** A member process on this machine, possibly in its own network namespace. */
 export interface SeatedMember {
   readonly child: ChildProcess;
@@ -88,23 +93,36 @@ export async function startMember(
   launcher = LAUNCHER,
   node: readonly string[] = [process.execPath],
 ): Promise<RunningMember> {
+  const started = start(node, dataDir, machine, loopbackArgs(args), launcher);
+  const ready = await started.ready;
+  return { ...handleOf(started, ready, dataDir), ...(await servedAt(ready.http, dataDir)) };
+}
+
+/** Adds the options that keep a member on 127.0.0.1, without discovery. */
+export function loopbackArgs(args: readonly string[]): readonly string[] {
   const listen = args.includes('--listen') ? [] : ['--listen', '/ip4/127.0.0.1/tcp/0'];
   const http = args.includes('--http') ? [] : ['--http', '127.0.0.1:0'];
-  const started = start(
-    node,
-    dataDir,
-    machine,
-    ['--no-mdns', '--no-dht', ...http, '--phones', '127.0.0.1:0', ...listen, ...args],
-    launcher,
-  );
-  const ready = await started.ready;
+  return ['--no-mdns', '--no-dht', ...http, '--phones', '127.0.0.1:0', ...listen, ...args];
+}
+
+/** Adds the options that name a member and its data folder. */
+export function nameArgs(dataDir: string, machine: string, args: readonly string[]): readonly string[] {
+  const name = args.includes('--name') ? [] : ['--name', machine];
+  return ['--data-dir', dataDir, '--machine', machine, ...name, ...args];
+}
+
+/** Reads the token of a member whose ready line has the address `http`. */
+export async function servedAt(
+  http: string | null,
+  dataDir: string,
+): Promise<Pick<RunningMember, 'url' | 'port' | 'token' | 'ask'>> {
   const token = (await readFile(join(dataDir, 'http-token'), 'utf8')).trim();
-  const port = Number(new URL(ready.http ?? '').port);
+  const url = http ?? '';
+  const port = Number(new URL(url).port);
   return {
-    ...handleOf(started, ready, dataDir),
     port,
     token,
-    url: ready.http ?? '',
+    url,
     ask: (method, path, { headers = {}, ...options } = {}) =>
       ask(port, method, path, { headers: { authorization: `Bearer ${token}`, ...headers }, ...options }),
   };
@@ -138,15 +156,12 @@ function start(
   args: readonly string[],
   launcher = LAUNCHER,
 ): Started {
-  const name = args.includes('--name') ? [] : ['--name', machine];
-  const fixed = ['--data-dir', dataDir, '--machine', machine, ...name];
   const [command = '', ...rest] = [
     ...node,
     ...(HAS_SIGNALS ? [] : [SIGTERM_ON_DISCONNECT]),
     launcher,
     'start',
-    ...fixed,
-    ...args,
+    ...nameArgs(dataDir, machine, args),
   ];
   const child = spawn(command, rest, { stdio: ['ignore', 'pipe', 'pipe', HAS_SIGNALS ? 'ignore' : 'ipc'] });
   const exited = new Promise<number | null>((resolve) => child.once('exit', resolve));
@@ -204,23 +219,35 @@ export function ask(door: number | string, method: string, path: string, options
 }
 
 /** Starts a team of `count` members, founder first. If any member fails to start, all are stopped. */
-export async function startTeam(
+export function startTeam(
   dir: string,
   count: number,
   team = 'Test',
   argsOf: (index: number) => readonly string[] = () => [],
   launcher = LAUNCHER,
 ): Promise<RunningMember[]> {
-  const args = argsOf(0);
-  const partitions = args.includes('--partitions') ? [] : ['--partitions', '64'];
-  const founder = await startMember(join(dir, 'm1'), 'm1', ['--create-team', team, ...partitions, ...args], launcher);
+  const partitions = argsOf(0).includes('--partitions') ? [] : ['--partitions', '64'];
+  return formTeamWith(
+    (dataDir, machine, entry, index) => startMember(dataDir, machine, [...entry, ...argsOf(index)], launcher),
+    dir,
+    count,
+    ['--create-team', team, ...partitions],
+  );
+}
+
+/** Starts the members `m1`, `m2` and so on with `startOne`, and waits until each sees all. */
+export async function formTeamWith<Member extends ServingMember>(
+  startOne: (dataDir: string, machine: string, entry: readonly string[], index: number) => Promise<Member>,
+  dir: string,
+  count: number,
+  founding: readonly string[],
+): Promise<Member[]> {
+  const founder = await startOne(join(dir, 'm1'), 'm1', founding, 0);
   const members = [founder];
   try {
     for (let number = 2; number <= count; number += 1) {
       const { invite } = (await founder.ask('POST', '/v1/invites')).json();
-      members.push(
-        await startMember(join(dir, `m${number}`), `m${number}`, ['--join', invite, ...argsOf(number - 1)], launcher),
-      );
+      members.push(await startOne(join(dir, `m${number}`), `m${number}`, ['--join', invite], number - 1));
     }
     await until('all members are up', async () => {
       for (const member of members) {
@@ -265,7 +292,7 @@ export async function soon(holds: () => Promise<void>): Promise<void> {
 }
 
 /** Arguments that restart a member at its previous address, where its peers will find it. */
-export function samePlace({ listen }: SeatedMember): readonly string[] {
+export function samePlace({ listen }: Pick<SeatedMember, 'listen'>): readonly string[] {
   return ['--listen', (listen[0] ?? '').split('/p2p/')[0] ?? ''];
 }
 

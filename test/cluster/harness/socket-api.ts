@@ -1,9 +1,9 @@
 /** Makes the calls of a window over a member's WebSocket. */
 import { once } from 'node:events';
 import type { Api, CallName, ServerFrame } from '../../../main/contract/index.ts';
-import type { RunningMember } from './member-harness.ts';
+import type { ServingMember } from './member-harness.ts';
 
-export async function openSocketApi({ url, token }: RunningMember): Promise<{ api: Api; close: () => void }> {
+export async function openSocketApi({ url, token }: ServingMember): Promise<{ api: Api; close: () => void }> {
   const socket = new WebSocket(`${url.replace('http', 'ws')}/v1/socket?token=${token}`);
   const answers = new Map<number, PromiseWithResolvers<unknown>>();
   socket.onmessage = ({ data }) => {

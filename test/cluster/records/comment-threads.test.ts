@@ -1,19 +1,19 @@
 // @tier ci
-/** Four people review a note through the command line of real members. */
+/** Four people review a note through the command line. */
 import assert from 'node:assert/strict';
-import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { promisify } from 'node:util';
 import type { CommentThread } from '../../../main/contract/index.ts';
-import { LAUNCHER, removeDir, type RunningMember, soon, startMember, temporaryDir } from '../harness/member-harness.ts';
+import { execCommand } from '../harness/commands.ts';
+import { startLocalMember } from '../harness/local-members.ts';
+import { removeDir, soon, temporaryDir, type ServingMember } from '../harness/member-harness.ts';
 import { allSeeAll } from '../harness/team-steps.ts';
 
-const ringleaf = async ({ dataDir }: RunningMember, ...args: string[]) =>
-  (await promisify(execFile)(process.execPath, [LAUNCHER, ...args, '--data-dir', dataDir])).stdout.trim();
+const ringleaf = async ({ dataDir }: ServingMember, ...args: string[]) =>
+  (await execCommand(dataDir, args)).stdout.trim();
 
 /** Each comment's text, its quote, the position of the comment that it replies to, and its resolver. */
-async function threadOn(member: RunningMember, key: string) {
+async function threadOn(member: ServingMember, key: string) {
   const { comments }: CommentThread = (await member.ask('GET', `/v1/buckets/lab/keys/${key}/comments`)).json();
   const ids = comments.map(({ id }) => id);
   return comments.map(({ text, quote, replyTo, resolved }) => [
@@ -26,13 +26,13 @@ async function threadOn(member: RunningMember, key: string) {
 
 test('an offline reply reopens a resolved thread, across a rename', async (t) => {
   const dir = await temporaryDir();
-  const running: RunningMember[] = [];
+  const running: ServingMember[] = [];
   t.after(async () => {
     await Promise.all(running.map((member) => member.kill()));
     await removeDir(dir);
   });
   const start = async (name: string, args: string[] = []) => {
-    running.push(await startMember(join(dir, name), name, args));
+    running.push(await startLocalMember(join(dir, name), name, args));
     return running.at(-1)!;
   };
   const founder = await start('ada', ['--create-team', 'Lab', '--partitions', '8']);
@@ -40,7 +40,7 @@ test('an offline reply reopens a resolved thread, across a rename', async (t) =>
     await start(name, ['--join', (await founder.ask('POST', '/v1/invites')).json().invite]);
   await allSeeAll(running);
   const first = [...running];
-  const expectAll = async (members: readonly RunningMember[], key: string, thread: unknown): Promise<void> => {
+  const expectAll = async (members: readonly ServingMember[], key: string, thread: unknown): Promise<void> => {
     for (const member of members) await soon(async () => assert.deepEqual(await threadOn(member, key), thread));
   };
   await founder.ask('PUT', '/v1/buckets/lab', { body: JSON.stringify({ n: 'all', w: 2, merging: 'auto' }) });

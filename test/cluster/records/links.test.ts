@@ -1,10 +1,10 @@
 /** Tests links, tags and titles on real members, over HTTP and from the command line. */
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
 import { test } from 'node:test';
 import type { KeyLinks, TitlePage } from '../../../main/contract/index.ts';
 import { TIMEOUT } from '../../patience.ts';
-import { LAUNCHER, soon, type RunningMember } from '../harness/member-harness.ts';
+import { runCommand } from '../harness/commands.ts';
+import { soon, type RunningMember } from '../harness/member-harness.ts';
 import { useSharedTeam } from '../harness/shared-team.ts';
 import { answered, writeToAll } from '../harness/team-steps.ts';
 
@@ -15,8 +15,7 @@ const pathOf = (bucket: string, key: string): string => `/v1/buckets/${bucket}/k
 const write = (bucket: string, key: string, body: string, type = 'text/markdown') =>
   writeToAll(ada(), pathOf(bucket, key), { headers: { 'content-type': type }, body });
 const read = async <T>(path: string): Promise<T> => JSON.parse((await answered(() => ada().ask('GET', path))).text);
-const cli = (...words: readonly string[]) =>
-  spawnSync(process.execPath, [LAUNCHER, '--data-dir', ada().dataDir, ...words], { encoding: 'utf8' });
+const cli = (...words: readonly string[]) => runCommand(ada().dataDir, words);
 
 async function remove(path: string): Promise<void> {
   const context = String((await answered(() => ada().ask('GET', path))).headers['x-causal-context']);
@@ -47,10 +46,13 @@ test('links, tags and titles answer over HTTP and as commands', TIMEOUT, async (
     ['Links.md', 'a/Tools.md'],
   );
   assert.equal(first.partial, undefined);
-  assert.match(cli('links', 'shed', 'Links.md').stdout, /embed +Budget +\(missing\)\nbacklink +shed +a\/Tools\.md/);
-  assert.match(cli('tags').stdout, /Wood +1\nwood\/oak +1/);
-  assert.match(cli('tags', '#wood/oak').stdout, /\nshed +a\/Tools\.md .*\n$/);
-  assert.match(cli('titles', 'shed').stdout, /Links\.md.*\n.*a\/Tools\.md/);
+  assert.match(
+    (await cli('links', 'shed', 'Links.md')).stdout,
+    /embed +Budget +\(missing\)\nbacklink +shed +a\/Tools\.md/,
+  );
+  assert.match((await cli('tags')).stdout, /Wood +1\nwood\/oak +1/);
+  assert.match((await cli('tags', '#wood/oak')).stdout, /\nshed +a\/Tools\.md .*\n$/);
+  assert.match((await cli('titles', 'shed')).stdout, /Links\.md.*\n.*a\/Tools\.md/);
 });
 
 test('a full path finds a key that only another device holds', TIMEOUT, async () => {

@@ -1,21 +1,13 @@
 /** Tests moves and the other jobs on real members, over HTTP and from the command line. */
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import type { HistoryResult, Job, KeyPage } from '../../../main/contract/index.ts';
 import { eachLimit } from '../../../main/shared/each-limit.ts';
 import { TIMEOUT } from '../../patience.ts';
-import {
-  LAUNCHER,
-  samePlace,
-  soon,
-  startMember,
-  until,
-  type Answer,
-  type RunningMember,
-} from '../harness/member-harness.ts';
+import { runCommand } from '../harness/commands.ts';
+import { samePlace, soon, startMember, until, type Answer, type RunningMember } from '../harness/member-harness.ts';
 import { useSharedTeam } from '../harness/shared-team.ts';
 import { allSeeAll, answered, writeToAll } from '../harness/team-steps.ts';
 
@@ -35,8 +27,7 @@ const path = (key: string, bucket = 'notes'): string => `/v1/buckets/${bucket}/k
 const read = (key: string, bucket?: string, by = ada()) => answered(() => by.ask('GET', path(key, bucket)));
 const post = (to: string, body: object = {}, by = ada()) => by.ask('POST', to, { body: JSON.stringify(body) });
 const listBuckets = async (): Promise<string[]> => (await ada().ask('GET', '/v1/buckets')).json().buckets;
-const cli = (...words: readonly string[]) =>
-  spawnSync(process.execPath, [LAUNCHER, '--data-dir', ada().dataDir, ...words], { encoding: 'utf8' });
+const cli = (...words: readonly string[]) => runCommand(ada().dataDir, words);
 
 async function write(key: string, body: string | Uint8Array, type = 'text/markdown'): Promise<void> {
   const context = (await read(key)).headers['x-causal-context']?.toString();
@@ -64,7 +55,7 @@ test('a moved note keeps its history, and links to it follow', TIMEOUT, async ()
   const { moved, relinked, failures } = (await move('Release 1.2.md', 'Plans/Launch.md')).json();
   assert.deepEqual({ moved, relinked, failures }, { moved: 1, relinked: 1, failures: [] });
   assert.equal((await read('Index.md')).text, 'See [[Launch#Dates|the dates]].');
-  assert.equal(cli('mv', 'notes', 'Plans/Launch.md', 'archive', 'Old.md').status, 0);
+  assert.equal((await cli('mv', 'notes', 'Plans/Launch.md', 'archive', 'Old.md')).code, 0);
   const old = await read('Release 1.2.md');
   assert.deepEqual([old.status, old.json().movedTo], [404, { bucket: 'archive', key: 'Old.md' }]);
   const { versions } = (await ada().ask('GET', `${path('Old.md', 'archive')}/history`)).json() as HistoryResult;
@@ -101,7 +92,7 @@ test('a move that cannot work names its cause and changes nothing', TIMEOUT, asy
     assert.deepEqual([answer.status, answer.json().code], [status, code], `${from} to ${to}`);
   }
   assert.deepEqual(await keysIn('bad'), ['bad/a.md', 'bad/b.md']);
-  assert.equal(cli('mv', 'notes', 'bad/none.md', 'notes', 'bad/c.md').status, 2);
+  assert.equal((await cli('mv', 'notes', 'bad/none.md', 'notes', 'bad/c.md')).code, 2);
 });
 
 // @tier full
@@ -116,7 +107,7 @@ test('attachments and large files move with their note, and an undo moves them b
   assert.deepEqual(await keysIn('shelf'), ['shelf/Letter.md', 'shelf/scan.bin']);
   assert.equal((await read('shelf/Letter.md')).text, '[scan](scan.bin) ![](../desk/logo.png)');
   assert.ok((await read('shelf/scan.bin', 'notes', ben())).bytes.equals(file));
-  assert.equal(cli('jobs', 'undo', job).status, 0);
+  assert.equal((await cli('jobs', 'undo', job)).code, 0);
   assert.deepEqual(await keysIn('shelf'), []);
   assert.deepEqual(await keysIn('desk'), ['desk/Card.md', 'desk/Letter.md', 'desk/logo.png', 'desk/scan.bin']);
 });
@@ -137,12 +128,12 @@ test('a restore keeps the new titles and uses the history from before the move',
 // @tier full
 test('a folder is deleted with one undo, and a note is duplicated', TIMEOUT, async () => {
   await write('junk/a.md', 'a');
-  assert.equal(cli('duplicate', 'notes', 'junk/a.md').stdout, 'junk/a 2.md\n');
-  assert.match(cli('duplicate-folder', 'notes', 'spare').stdout, /^done (\d+) of \1; bucket spare; job \w+\n$/);
-  assert.equal(cli('del-all', 'spare', '').status, 0);
-  const { id, done } = JSON.parse(cli('del-all', 'notes', 'junk/', '--json').stdout) as Job;
+  assert.equal((await cli('duplicate', 'notes', 'junk/a.md')).stdout, 'junk/a 2.md\n');
+  assert.match((await cli('duplicate-folder', 'notes', 'spare')).stdout, /^done (\d+) of \1; bucket spare; job \w+\n$/);
+  assert.equal((await cli('del-all', 'spare', '')).code, 0);
+  const { id, done } = JSON.parse((await cli('del-all', 'notes', 'junk/', '--json')).stdout) as Job;
   assert.deepEqual([done, await keysIn('junk')], [2, []]);
-  assert.equal(cli('jobs', 'undo', id).status, 0);
+  assert.equal((await cli('jobs', 'undo', id)).code, 0);
   assert.deepEqual([await keysIn('junk'), (await read('junk/a 2.md')).text], [['junk/a 2.md', 'junk/a.md'], 'a']);
 });
 
@@ -190,7 +181,7 @@ test('a restore neither breaks rewritten links nor replaces a note that took a t
   await write('then/List.md', '[[then/Sketch]]');
   const at = new Date().toISOString();
   await until('the clock has advanced', () => Promise.resolve(new Date().toISOString() > at));
-  assert.equal(cli('del', 'notes', 'then/Plan.md').status, 0);
+  assert.equal((await cli('del', 'notes', 'then/Plan.md')).code, 0);
   assert.equal((await move('then/Sketch.md', 'then/Plan.md')).status, 200);
   const report = (await post(`/v1/buckets/notes/restore?prefix=then/&at=${at}`)).json();
   assert.deepEqual([report.restored, report.unknown], [0, ['then/Plan.md']]);
@@ -200,10 +191,10 @@ test('a restore neither breaks rewritten links nor replaces a note that took a t
 // @tier full
 test('an undo restores only what the deletion removed', TIMEOUT, async () => {
   await write('reused/a.md', 'secret');
-  assert.equal(cli('del', 'notes', 'reused/a.md').status, 0);
+  assert.equal((await cli('del', 'notes', 'reused/a.md')).code, 0);
   await writeToAll(ada(), path('reused/a.md'), { body: 'new' });
-  const { id } = JSON.parse(cli('del-all', 'notes', 'reused/', '--json').stdout) as Job;
-  assert.equal(cli('jobs', 'undo', id).status, 0);
+  const { id } = JSON.parse((await cli('del-all', 'notes', 'reused/', '--json')).stdout) as Job;
+  assert.equal((await cli('jobs', 'undo', id)).code, 0);
   assert.equal((await read('reused/a.md')).text, 'new');
 });
 

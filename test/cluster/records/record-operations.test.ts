@@ -1,12 +1,12 @@
 /** Tests patch, undelete and the offline fallback on real members, over HTTP and from the command line. */
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import type { HistoryResult } from '../../../main/contract/index.ts';
 import { TIMEOUT } from '../../patience.ts';
-import { LAUNCHER, type RunningMember } from '../harness/member-harness.ts';
+import { runCommand } from '../harness/commands.ts';
+import { type RunningMember } from '../harness/member-harness.ts';
 import { useSharedTeam } from '../harness/shared-team.ts';
 import { answered, writeToAll } from '../harness/team-steps.ts';
 
@@ -18,8 +18,7 @@ const ada = (): RunningMember => members[0] ?? assert.fail();
 const read = (key: string, r = 'all') => answered(() => ada().ask('GET', `${KEYS}/${key}?r=${r}`));
 const write = (key: string, type: string, body: string) =>
   writeToAll(ada(), `${KEYS}/${key}`, { headers: { 'content-type': type }, body });
-const cli = (...words: readonly string[]) =>
-  spawnSync(process.execPath, [LAUNCHER, '--data-dir', ada().dataDir, ...words], { encoding: 'utf8' });
+const cli = (...words: readonly string[]) => runCommand(ada().dataDir, words);
 
 async function remove(key: string): Promise<void> {
   const context = String((await read(key)).headers['x-causal-context']);
@@ -32,8 +31,8 @@ test('PATCH and ringleaf patch change single fields', TIMEOUT, async () => {
   const body = '{"set": {"serial": 12345678901234567890}, "unset": ["room"]}';
   const answer = await ada().ask('PATCH', `${KEYS}/scope?fallback=true`, { body });
   assert.equal(answer.json().siblings, 1, answer.text);
-  const run = cli('patch', 'lab', 'scope', '--fallback', '--set', 'lent=true', '--set', 'note=a=b');
-  assert.equal(run.status, 0, run.stderr);
+  const run = await cli('patch', 'lab', 'scope', '--fallback', '--set', 'lent=true', '--set', 'note=a=b');
+  assert.equal(run.code, 0, run.stderr);
   const expected = '{"price": 1.50, "serial": 12345678901234567890, "lent": true, "note": "a=b"}';
   assert.equal((await read('scope')).text, expected);
 });
@@ -75,15 +74,15 @@ test('a bad PATCH names its cause and writes nothing', TIMEOUT, async () => {
     assert.match(answer.text, cause);
   }
   assert.equal((await read('lamp')).text, '{"a":1}');
-  assert.equal(cli('patch', 'lab', 'missing', '--fallback', '--set', 'a=1').status, 2);
-  assert.equal(cli('patch', 'lab', 'lamp', '--set', 'a').status, 1);
+  assert.equal((await cli('patch', 'lab', 'missing', '--fallback', '--set', 'a=1')).code, 2);
+  assert.equal((await cli('patch', 'lab', 'lamp', '--set', 'a')).code, 1);
 });
 
 test('undelete restores a note with its picture', TIMEOUT, async () => {
   await write('roof.md', 'text/markdown', '![roof](roof.png)');
   await write('roof.png', 'image/png', 'picture');
   for (const key of ['roof.md', 'roof.png']) await remove(key);
-  assert.equal(cli('undelete', 'lab', 'roof.md').stdout, 'undeleted lab roof.md\nundeleted lab roof.png\n');
+  assert.equal((await cli('undelete', 'lab', 'roof.md')).stdout, 'undeleted lab roof.md\nundeleted lab roof.png\n');
   assert.equal((await read('roof.png')).text, 'picture');
   assert.deepEqual((await ada().ask('POST', `${KEYS}/roof.md/undelete`)).json(), { undeleted: [] });
   assert.equal((await ada().ask('POST', `${KEYS}/never/undelete`)).status, 404);
@@ -109,8 +108,8 @@ test('an isolated member imports a backup with --fallback', TIMEOUT, async () =>
   for (const key of ['export', 'ringleaf-2026-01-05-0001']) {
     const file = join(ada().dataDir, '..', `${key}.jsonl`);
     await writeFile(file, JSON.stringify({ bucket: 'lab', key, value: 'restored' }));
-    const run = cli('import', file, '--fallback');
-    assert.equal(run.status, 0, run.stdout + run.stderr);
+    const run = await cli('import', file, '--fallback');
+    assert.equal(run.code, 0, run.stdout + run.stderr);
     assert.equal((await read(key, 'one')).text, 'restored');
   }
 });

@@ -1,17 +1,11 @@
 // @tier ci
-/** MB-35, MB-36: tests how device and user names propagate between two real members. */
+/** MB-35, MB-36: tests how device and user names propagate between two members. */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { TIMEOUT } from '../../patience.ts';
-import {
-  removeDir,
-  samePlace,
-  startMember,
-  temporaryDir,
-  until,
-  type RunningMember,
-} from '../harness/member-harness.ts';
+import { startLocalMember } from '../harness/local-members.ts';
+import { removeDir, samePlace, temporaryDir, until, type ServingMember } from '../harness/member-harness.ts';
 import { answered, writeToAll } from '../harness/team-steps.ts';
 
 const KEY = '/v1/buckets/b/keys/k';
@@ -23,15 +17,15 @@ interface Named {
 }
 
 /** The device name and user name of `member`, as reported by `at`. */
-async function calledAt(at: RunningMember, member: RunningMember): Promise<readonly unknown[]> {
+async function calledAt(at: ServingMember, member: ServingMember): Promise<readonly unknown[]> {
   const known = (await at.ask('GET', '/v1/members')).json() as readonly Named[];
   const found = known.find(({ memberId }) => memberId === member.memberId);
   return [found?.name, found?.person];
 }
 
 async function untilCalled(
-  at: RunningMember,
-  member: RunningMember,
+  at: ServingMember,
+  member: ServingMember,
   name: string,
   person: string | null,
 ): Promise<void> {
@@ -41,21 +35,21 @@ async function untilCalled(
   );
 }
 
-async function writerAt(at: RunningMember): Promise<readonly unknown[]> {
+async function writerAt(at: ServingMember): Promise<readonly unknown[]> {
   const read = (await answered(() => at.ask('GET', KEY, { headers: { accept: 'application/json' } }))).json();
   return [read.siblings[0].writtenByName, read.siblings[0].writtenByPerson];
 }
 
-async function rename(member: RunningMember, change: object): Promise<unknown> {
+async function rename(member: ServingMember, change: object): Promise<unknown> {
   const answer = await member.ask('PUT', '/v1/names', { body: JSON.stringify(change) });
   return answer.status === 200 ? answer.json() : answer.json().code;
 }
 
 test('MB-36 names of people reach other members and survive restarts', TIMEOUT, async () => {
   const dir = await temporaryDir();
-  const members: RunningMember[] = [];
+  const members: ServingMember[] = [];
   try {
-    const founder = await startMember(join(dir, 'a'), 'a', [
+    const founder = await startLocalMember(join(dir, 'a'), 'a', [
       '--name',
       'Front desk',
       '--person',
@@ -66,7 +60,7 @@ test('MB-36 names of people reach other members and survive restarts', TIMEOUT, 
       '64',
     ]);
     members.push(founder);
-    const other = await startMember(join(dir, 'b'), 'b');
+    const other = await startLocalMember(join(dir, 'b'), 'b');
     members.push(other);
     assert.equal((await other.ask('GET', '/v1/status')).json().person, null);
     const { invite } = (await founder.ask('POST', '/v1/invites')).json();
@@ -107,7 +101,7 @@ test('MB-36 names of people reach other members and survive restarts', TIMEOUT, 
     }
     const { listen } = (await other.ask('GET', '/v1/status')).json();
     await other.stop();
-    const again = await startMember(join(dir, 'b'), 'b', ['--name', 'b', ...samePlace({ ...other, listen })]);
+    const again = await startLocalMember(join(dir, 'b'), 'b', ['--name', 'b', ...samePlace({ ...other, listen })]);
     members.push(again);
     assert.deepEqual((await again.ask('GET', '/v1/status')).json().person, 'Ben Smith');
     await untilCalled(founder, again, 'b', 'Ben Smith');
@@ -121,9 +115,9 @@ test('MB-36 names of people reach other members and survive restarts', TIMEOUT, 
 
 test('MB-35 founding sets the user name; a refused request leaves it unchanged', TIMEOUT, async () => {
   const dir = await temporaryDir();
-  const member = await startMember(join(dir, 'a'), 'a');
+  const member = await startLocalMember(join(dir, 'a'), 'a');
   try {
-    const found = (body: object): ReturnType<RunningMember['ask']> =>
+    const found = (body: object): ReturnType<ServingMember['ask']> =>
       member.ask('POST', '/v1/team', { body: JSON.stringify(body) });
     assert.equal((await found({ name: 'Orchard', person: 'a\u2028b' })).json().code, 'BAD_REQUEST');
     assert.equal(

@@ -1,24 +1,30 @@
 // @tier ci
 /** People on the command line, and across starts with `--person`. */
 import assert from 'node:assert/strict';
-import { execFile } from 'node:child_process';
 import { test } from 'node:test';
-import { promisify } from 'node:util';
 import { TIMEOUT } from '../../patience.ts';
 import { pairPhone } from '../../phone-client.ts';
-import { LAUNCHER, removeDir, soon, startMember, temporaryDir } from '../harness/member-harness.ts';
+import { execCommand } from '../harness/commands.ts';
+import { startLocalMember } from '../harness/local-members.ts';
+import { removeDir, soon, temporaryDir } from '../harness/member-harness.ts';
 
 test('the command line changes names, members and phones', TIMEOUT, async (t) => {
   const dir = await temporaryDir();
-  let member = await startMember(dir, 'desk', ['--create-team', 'Orchard', '--partitions', '8', '--person', 'Ana']);
+  let member = await startLocalMember(dir, 'desk', [
+    '--create-team',
+    'Orchard',
+    '--partitions',
+    '8',
+    '--person',
+    'Ana',
+  ]);
   t.after(async () => {
     await member.kill();
     await removeDir(dir);
   });
-  const run = async (...args: string[]) =>
-    (await promisify(execFile)(process.execPath, [LAUNCHER, ...args, '--data-dir', dir])).stdout;
+  const run = async (...args: string[]) => (await execCommand(dir, args)).stdout;
   await member.kill();
-  member = await startMember(dir, 'desk', ['--person', 'Anna']);
+  member = await startLocalMember(dir, 'desk', ['--person', 'Anna']);
   assert.match(await run('people', 'merge', 'AB', 'anna'), /Anna\W+AB, Ana\W+desk/);
   assert.match(await run('people', 'separate', 'AB'), /Anna\W+Ana\W+desk/);
   await run('names', '--person', 'Ben', '--same-person', 'false');

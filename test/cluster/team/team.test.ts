@@ -1,10 +1,11 @@
 // @tier ci
-/** Tests up to three real members: invites, quorums, a failed member, a second process and running without a team. */
+/** Tests up to three members: invites, quorums, a failed member, a second process and running without a team. */
 import assert from 'node:assert/strict';
 import { chmod } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { TIMEOUT } from '../../patience.ts';
+import { startLocalMember, startLocalTeam } from '../harness/local-members.ts';
 import {
   removeDir,
   type RunningMember,
@@ -13,6 +14,7 @@ import {
   startTeam,
   temporaryDir,
   until,
+  type ServingMember,
 } from '../harness/member-harness.ts';
 import { answered, writeToAll } from '../harness/team-steps.ts';
 
@@ -81,7 +83,7 @@ test('a device of another team is turned away, and no record crosses', TIMEOUT, 
 
 test('a withdrawn invite is refused, also after a kill', TIMEOUT, async () => {
   const dir = await temporaryDir();
-  const members = await startTeam(dir, 1);
+  const members: ServingMember[] = await startTeam(dir, 1);
   try {
     const [founder] = members as [(typeof members)[0]];
     const made = async (from: typeof founder) =>
@@ -93,13 +95,16 @@ test('a withdrawn invite is refused, also after a kill', TIMEOUT, async () => {
       [200, [used.inviteId]],
     );
     await founder.kill();
-    const again = await startMember(founder.dataDir, 'm1', [
+    const again = await startLocalMember(founder.dataDir, 'm1', [
       '--listen',
       founder.listen[0]?.replace(/\/p2p\/.*/, '') ?? assert.fail(),
     ]);
     members.push(again);
-    await assert.rejects(startMember(join(dir, 'a'), 'a', ['--join', withdrawn.invite]), /exited with 1 .*refused/s);
-    members.push(await startMember(join(dir, 'b'), 'b', ['--join', used.invite.slice('ringleaf://join/'.length)]));
+    await assert.rejects(startLocalMember(join(dir, 'a'), 'a', ['--join', withdrawn.invite]), {
+      exitCode: 1,
+      message: /refused/,
+    });
+    members.push(await startLocalMember(join(dir, 'b'), 'b', ['--join', used.invite.slice('ringleaf://join/'.length)]));
     await until(
       "the new member's name is known",
       async () => (await again.ask('GET', '/v1/invites')).json()[0].used.byName !== '',
@@ -126,14 +131,14 @@ test('a withdrawn invite is refused, also after a kill', TIMEOUT, async () => {
 
 test('SC-8 an invite can be inspected without a team or network', TIMEOUT, async () => {
   const dir = await temporaryDir();
-  const members = await startTeam(join(dir, 'team'), 1);
+  const members = await startLocalTeam(join(dir, 'team'), 1);
   try {
     const [founder] = members as [(typeof members)[0]];
     const { invite, expiresAt } = (await founder.ask('POST', '/v1/invites')).json();
     const [self] = (await founder.ask('GET', '/v1/members')).json();
     assert.deepEqual([self.role, self.words.length], ['founder', 6]);
     await founder.kill();
-    const stranger = await startMember(join(dir, 'stranger'), 'stranger');
+    const stranger = await startLocalMember(join(dir, 'stranger'), 'stranger');
     members.push(stranger);
     const read = await stranger.ask('POST', '/v1/invites/read', {
       body: JSON.stringify({ invite: ` ${invite.slice(16, 60)}\n${invite.slice(60)}` }),
@@ -156,7 +161,7 @@ test('SC-8 an invite can be inspected without a team or network', TIMEOUT, async
 
 test('status shows where secrets are, never their content', TIMEOUT, async () => {
   const dir = await temporaryDir();
-  const member = await startMember(dir, 'm1');
+  const member = await startLocalMember(dir, 'm1');
   try {
     const access = async () => (await member.ask('GET', '/v1/status')).json().access;
     const keyFile = join(dir, 'identity.key');
@@ -176,7 +181,7 @@ test('status shows where secrets are, never their content', TIMEOUT, async () =>
 
 test('without a team data calls end with 503 NO_TEAM', TIMEOUT, async () => {
   const dir = await temporaryDir();
-  const member = await startMember(dir, 'm1');
+  let member = await startLocalMember(dir, 'm1');
   try {
     assert.equal(member.teamId, null);
     assert.equal((await member.ask('GET', '/v1/status')).json().team, null);
@@ -193,13 +198,12 @@ test('without a team data calls end with 503 NO_TEAM', TIMEOUT, async () => {
     }
     const bad = await member.ask('POST', '/v1/join', { body: '{"invite":"ringleaf://join/AAAA"}' });
     assert.deepEqual([bad.status, bad.json().code], [400, 'INVITE_INVALID']);
-    await assert.rejects(startMember(dir, 'm1'), /exited with 5 .*already/s);
+    await assert.rejects(startLocalMember(dir, 'm1'), { exitCode: 5, message: /already/ });
     assert.equal((await member.ask('POST', '/v1/team', { body: '{"name":"T","partitions":8}' })).status, 200);
     assert.equal((await member.ask('PUT', '/v1/buckets/b/keys/k', { body: 'v' })).status, 200);
-    assert.equal(await member.stop(), 0);
-    const again = await startMember(dir, 'm1');
-    assert.equal((await again.ask('GET', '/v1/buckets/b/keys/k')).text, 'v');
-    assert.equal(await again.stop(), 0);
+    await member.stop();
+    member = await startLocalMember(dir, 'm1');
+    assert.equal((await member.ask('GET', '/v1/buckets/b/keys/k')).text, 'v');
   } finally {
     await member.kill();
     await removeDir(dir);
