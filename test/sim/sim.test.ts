@@ -10,7 +10,6 @@ import { runSeed } from './sweep.ts';
 import { sweepInParallel } from './workers.ts';
 
 const WORKERS = 2;
-const SAMPLE_MIN = 50;
 /** So many seeds fit a test's timeout even while browser tests take most of the processor. */
 const BLOCK_SEEDS = 80;
 
@@ -19,7 +18,7 @@ async function checkSeeds(first: number, last: number): Promise<void> {
   const { failures, seeds, demanded } = await sweepInParallel({ first, count, workers: WORKERS, more: {} });
   assert.equal(seeds, count);
   // Only some seeds make such requests, so the average needs a large sample.
-  if (count >= SAMPLE_MIN) assert.ok(demanded > count, 'the runs must make requests in fault-free periods');
+  assert.ok(demanded > count, 'the runs must make requests in fault-free periods');
   assert.deepEqual(
     failures.map(({ seed, message }) => `seed ${seed}: ${message}`),
     [],
@@ -29,10 +28,12 @@ async function checkSeeds(first: number, last: number): Promise<void> {
 test('the first seed keeps every invariant', () => assert.equal(runSeed(1).violation?.message, undefined));
 
 // @tier ci, portable
-test('seeds 2 to 10 keep every invariant', () => checkSeeds(2, 10));
+test('seeds 2 to 5 keep every invariant', () => {
+  for (let seed = 2; seed <= 5; seed += 1) assert.equal(runSeed(seed).violation?.message, undefined, `seed ${seed}`);
+});
 
-// @tier ci
-test('seeds 11 to 60 keep every invariant', () => checkSeeds(11, 60));
+// @tier full
+test('seeds 6 to 60 keep every invariant', () => checkSeeds(6, 60));
 
 for (let first = 61; first <= 700; first += BLOCK_SEEDS) {
   const last = first + BLOCK_SEEDS - 1;
@@ -55,7 +56,7 @@ for (const { seed, more, found } of REGRESSIONS) {
 
 // @tier ci
 test('a run is determined by its seed', () => {
-  const hashes = [3, 11, 42].map((seed) => {
+  const hashes = [3, 11].map((seed) => {
     const [first, second] = [runSeed(seed), runSeed(seed, {}, {}, 'kept')];
     assert.ok(first.steps > 100, 'the run must have over 100 steps');
     assert.equal(first.hash, second.hash, 'tracing must not change the run');

@@ -1,4 +1,4 @@
-/** A process of `playHistories`. It ends when its parent disconnects. */
+/** The script of `createBatchWorker`. It ends when its parent disconnects. */
 import { makeDeterministic } from '../product/determinism.ts';
 import { type Batch, playBatch } from './batch.ts';
 

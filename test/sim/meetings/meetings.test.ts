@@ -27,16 +27,15 @@ async function holdProofreadings(t: TestContext, seeds: readonly number[]): Prom
 test('a meeting breaks no item and raises no conflict', (t) => holdMeetings(t, CHOSEN ?? [0]));
 
 // @tier ci
-test('meetings in each kind of block, in notes and rows, break no item', (t) => holdMeetings(t, range(1, 10)));
+test('meetings in a numbered list and in a table break no item', (t) => holdMeetings(t, [1, 4]));
 
 // @tier full
-test('200 meetings break no item', (t) => holdMeetings(t, range(11, 210)));
+test('over 200 meetings break no item', (t) => holdMeetings(t, [2, 3, ...range(5, 210)]));
 
 test('a corrected word ends as somebody wrote it', (t) => holdProofreadings(t, CHOSEN ?? [0]));
 
 // @tier ci
-test('corrections across cuts, in notes and rows, end as somebody wrote them', (t) =>
-  holdProofreadings(t, range(1, 8)));
+test('corrections across cuts in a note end as somebody wrote them', (t) => holdProofreadings(t, [1]));
 
 // @tier full
-test('200 meetings with corrections and cuts invent and drop no word', (t) => holdProofreadings(t, range(9, 208)));
+test('over 200 meetings with corrections and cuts invent and drop no word', (t) => holdProofreadings(t, range(2, 208)));

@@ -1,27 +1,73 @@
 // @tier ci, portable
 /** Whole members against the model. `npm run sim -- product --seed N --shrink` shortens a seed that fails. */
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { after, test, type TestContext } from 'node:test';
+import { DEFECTS } from './defects.ts';
+import { EXAMPLES } from './examples.ts';
+import { LAWS } from './laws.ts';
 import { REGRESSIONS } from './regressions.ts';
-import type { Plan, Run } from './run-seed.ts';
+import type { Plan } from './run-seed.ts';
 import { parseSteps } from './step.ts';
-import { replayOf, runPlans } from './workers.ts';
+import { createPlanWorker, replayOf } from './workers.ts';
 
-async function runsOf(plans: readonly Plan[]): Promise<Run[]> {
-  const runs: Run[] = [];
-  await runPlans(plans, 1, (run) => runs.push(run));
-  return runs;
+type Lists = typeof REGRESSIONS;
+
+const EXAMPLE_LISTS: Lists = Object.entries(EXAMPLES).map(([rule, steps]) => [rule, 1, steps]);
+const BACKUP = /backup|backed-up|restore|new team/;
+
+const worker = createPlanWorker();
+after(() => worker.stop());
+
+function concernsBackup([rule, , steps]: Lists[number]): boolean {
+  return BACKUP.test(`${rule} ${steps}`);
+}
+
+async function checkLists(t: TestContext, lists: Lists, endsWithBackup = concernsBackup): Promise<void> {
+  for (const list of lists)
+    await t.test(list[0], async () => {
+      const steps = parseSteps(list[2]);
+      const run = await worker.run({ seed: list[1], steps, skipsBackup: !endsWithBackup(list) });
+      assert.ok(run.failure === undefined, `${run.failure?.message}\n${replayOf(run)}`);
+      assert.equal(run.steps.length, steps.length, 'a step was skipped');
+    });
 }
 
 // @tier ci
-test('lists of steps that once failed keep every law', async (t) => {
-  const plans = REGRESSIONS.map(([, seed, steps]) => ({ seed, steps: parseSteps(steps) }));
-  for (const [at, run] of (await runsOf(plans)).entries())
-    await t.test(REGRESSIONS[at]![0], () => {
-      assert.ok(run.failure === undefined, `${run.failure?.message}\n${replayOf(run)}`);
-      assert.equal(run.steps.length, plans[at]!.steps.length, 'a step was skipped');
+test('lists of steps that once failed keep every law', (t) => checkLists(t, REGRESSIONS));
+
+// @tier ci
+test('operations have their predicted outcomes', (t) => checkLists(t, EXAMPLE_LISTS));
+
+// @tier full
+test('a backup after each other list of steps restores its outcome', (t) =>
+  checkLists(
+    t,
+    [...REGRESSIONS, ...EXAMPLE_LISTS].filter((list) => !concernsBackup(list)),
+    () => true,
+  ));
+
+async function checkDefects(t: TestContext, isSelected: (at: number) => boolean): Promise<void> {
+  for (const [defect, [law, steps]] of Object.entries(DEFECTS).filter((_, at) => isSelected(at)))
+    await t.test(defect, async () => {
+      const { failure } = await worker.run({ seed: 1, steps: parseSteps(steps), law, defect });
+      assert.equal(failure?.law, law, failure?.message);
     });
+}
+
+// @tier quick
+test('each law has a deliberate defect', () => {
+  const covered = new Set(Object.values(DEFECTS).map(([law]) => law));
+  assert.deepEqual(
+    Object.keys(LAWS).filter((law) => !covered.has(law)),
+    [],
+  );
 });
+
+// @tier ci
+test('every tenth deliberate defect breaks its law', (t) => checkDefects(t, (at) => at % 10 === 0));
+
+// @tier full
+test('the other deliberate defects break their laws', (t) => checkDefects(t, (at) => at % 10 !== 0));
 
 const PARTITIONED_LINKS = { partitioned: true, mix: 'links' };
 
@@ -30,18 +76,21 @@ function plansOf(seeds: readonly number[], options?: Omit<Plan, 'seed'>): Plan[]
 }
 
 async function checkPlans(plans: readonly Plan[]): Promise<void> {
-  const runs = await runsOf(plans);
-  assert.deepEqual(
-    runs.flatMap(({ seed, failure }) => (failure ? [`seed ${seed}: ${failure.message}`] : [])),
-    [],
-  );
+  const failures: string[] = [];
+  for (const plan of plans) {
+    const { failure } = await worker.run(plan);
+    if (failure !== undefined) failures.push(`seed ${plan.seed}: ${failure.message}`);
+  }
+  assert.deepEqual(failures, []);
 }
 
 test('seed 1 keeps every law', () => checkPlans(plansOf([1])));
 
 // @tier ci
-test('seeds 2 to 5 keep every law, and seed 1 with more members than copies', () =>
-  checkPlans([...plansOf([2, 3, 4, 5]), ...plansOf([1], PARTITIONED_LINKS)]));
+test('seed 1 keeps every law with more members than copies', () => checkPlans(plansOf([1], PARTITIONED_LINKS)));
+
+// @tier full
+test('seeds 2 to 5 keep every law', () => checkPlans(plansOf([2, 3, 4, 5])));
 
 // @tier ci
 test('a seed keeps every law while people drag rows', () => checkPlans(plansOf([1], { mix: 'order' })));

@@ -32,6 +32,8 @@ export interface Plan {
   readonly evening?: boolean;
   /** The law that is expected to fail. */
   readonly law?: string;
+  /** Leaves out the final restore of a backup into a new team. */
+  readonly skipsBackup?: boolean;
   /** The name of an entry of `DEFECTS`. */
   readonly defect?: string;
   readonly trace?: boolean;
@@ -97,7 +99,7 @@ function hasOpening(plan: Plan, name: string): boolean {
 
 /** Appends each step to `done` before it runs. */
 async function play(world: World, plan: Plan, done: Step[]): Promise<void> {
-  const { seed, steps, trace, only, mix, law } = plan;
+  const { seed, steps, trace, only, mix, law, skipsBackup = law !== undefined && law !== 'backup' } = plan;
   const random = new SeededRandom(seed, 'product');
   const operations = operationsOf(ALL_OPERATIONS, seed, mix, only);
   const consumers = new Consumers();
@@ -139,7 +141,7 @@ async function play(world: World, plan: Plan, done: Step[]): Promise<void> {
   world.team.writesBirths = true;
   await checkAtRest(world);
   await consumers.check(world.devices);
-  if (law === undefined || law === 'backup') await checkBackup(world);
+  if (!skipsBackup) await checkBackup(world);
 }
 
 /** All devices learn of the bucket, and have the things without births, before any are separated. */

@@ -1,4 +1,4 @@
-/** A process of `runPlans`. It ends when its parent disconnects. */
+/** The script of `createPlanWorker`. It ends when its parent disconnects. */
 import { makeDeterministic } from './determinism.ts';
 import { type Plan, runPlan } from './run-seed.ts';
 

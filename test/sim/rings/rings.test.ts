@@ -15,11 +15,19 @@ function playAll(histories: readonly string[]): void {
   assert.ok(runs.some(({ counts }) => counts.writes > 0 && counts.reads > counts.marked + counts.refused));
 }
 
+/** An order of events has seven histories, or five with weights. This stride shares no factor with either. */
+const STRIDE = 23;
+
+test('TR-47 a sample of the histories of two events keeps the laws of the ring', () =>
+  playAll([...enumerate(2), ...enumerate(2, 1, true)].filter((_, at) => at % STRIDE === 0)));
+
+// @tier full: a long simulation
 test('the histories of two events keep the laws of the ring', () => playAll(enumerate(2)));
 
 // @tier full: a long simulation
 test('the histories of three events keep the laws of the ring', () => playAll(enumerate(3)));
 
+// @tier full: a long simulation
 test('TR-47 the histories of two events with a change of weight keep the laws of the ring', () =>
   playAll(enumerate(2, 1, true)));
 
@@ -55,6 +63,10 @@ test('TR-47 changes of weight settle beside a dead device, also if a member with
 test('TR-40 a circle of provisional owners settles', () =>
   playAll(['3 keys bd:Jd ad ade:Je abe abe:De ab adf:Jf adf adfg:Jg abfg']));
 
+test('TR-43 TR-44 TR-45 TR-46 TR-47 the histories that catch the mutants keep the laws of the ring', () =>
+  playAll([...new Set(RING_MUTANTS.map(({ at }) => at))]));
+
+// @tier full: tests the checkers
 test('TR-43 TR-44 TR-45 TR-46 TR-47 each mutant fails a history that passes without it', async (t) => {
   for (const { name, caughtBy, at, tamper } of RING_MUTANTS)
     await t.test(name, () => {
