@@ -44,9 +44,8 @@ async function setUp(t: TestContext, boots: number) {
   return { ...formed, age };
 }
 
-// @tier ci
-test('a record of 60,000 boots is saved, merged, counted, deleted, undeleted and renamed', TIMEOUT, async (t) => {
-  const { team, ada, ben, cleo, age } = await setUp(t, 60_000);
+async function checkEverydayWork(t: TestContext, boots: number): Promise<void> {
+  const { team, ada, ben, cleo, age } = await setUp(t, boots);
   await save(ben, { n: 100, a: 0, b: 0 }, (await read(ada)).context);
   await age(ada, 95, 'just below a fold');
   const { context } = await read(cleo);
@@ -75,7 +74,16 @@ test('a record of 60,000 boots is saved, merged, counted, deleted, undeleted and
     team.devices.flatMap(({ errors }) => errors),
     [],
   );
-});
+}
+
+// @tier ci
+test('a record of 3,000 boots is saved, merged, counted, deleted, undeleted and renamed', TIMEOUT, (t) =>
+  checkEverydayWork(t, 3_000),
+);
+
+test('a record of 60,000 boots is saved, merged, counted, deleted, undeleted and renamed', TIMEOUT, (t) =>
+  checkEverydayWork(t, 60_000),
+);
 
 // @tier ci
 test('a token outlives restarts and concurrent folds, and replaces only what it has seen', TIMEOUT, async (t) => {

@@ -81,58 +81,70 @@ const namesOn = (merge: InstanceType<typeof Merge>): string[] =>
 
 const edit = fc.record({ by: fc.constantFrom(...PEOPLE), place: fc.nat(ORIGINAL.length - 1), roll: fc.nat(3) });
 const side = fc.array(edit, { minLength: 1, maxLength: 4 });
-const stories = await fc.sample(fc.tuple(side, side, fc.nat(1)), { seed: 1, numRuns: 20 });
+const STORIES = await fc.sample(fc.tuple(side, side, fc.nat(1)), { seed: 1, numRuns: 20 });
+const FIRST_STORIES = STORIES.slice(0, 4);
 
-for (const [kind, format] of Object.entries(FORMATS))
-  test(`in a ${kind}, who is named made the change, and who is notified lost one`, TIMEOUT, async (t) => {
-    const { put, open, assertNotified, ...devices } = await setUp(t);
-    const losers: string[] = [];
-    for (const [run, [left, right, answer]] of stories.entries()) {
-      const key = `k${run}`;
-      const start = await put(devices.anna, key, format(ORIGINAL));
-      const sides: { changes: { by: string; place: number; word: string | null }[]; content: unknown }[] = [];
-      for (const [index, edits] of [left, right].entries()) {
-        let [words, context]: [Words, string] = [ORIGINAL, start];
-        const last = new Map<number, { by: string; place: number; word: string | null }>();
-        for (const [step, { by, place, roll }] of edits.entries()) {
-          // Only one side removes, so that no two people make the same change.
-          const removes = roll === 0 && index === 1 && words[place] !== null;
-          const word = removes ? null : `W${'lr'.charAt(index)}${'abcd'.charAt(step)}W`;
-          words = words.with(place, word);
-          context = await put(devices[by], key, format(words), context);
-          last.set(place, { by, place, word });
-        }
-        sides.push({ changes: [...last.values()], content: format(words) });
+async function checkStories(t: TestContext, kind: keyof typeof FORMATS, stories: typeof STORIES): Promise<void> {
+  const format = FORMATS[kind];
+  const { put, open, assertNotified, ...devices } = await setUp(t);
+  const losers: string[] = [];
+  for (const [run, [left, right, answer]] of stories.entries()) {
+    const key = `k${run}`;
+    const start = await put(devices.anna, key, format(ORIGINAL));
+    const sides: { changes: { by: string; place: number; word: string | null }[]; content: unknown }[] = [];
+    for (const [index, edits] of [left, right].entries()) {
+      let [words, context]: [Words, string] = [ORIGINAL, start];
+      const last = new Map<number, { by: string; place: number; word: string | null }>();
+      for (const [step, { by, place, roll }] of edits.entries()) {
+        // Only one side removes, so that no two people make the same change.
+        const removes = roll === 0 && index === 1 && words[place] !== null;
+        const word = removes ? null : `W${'lr'.charAt(index)}${'abcd'.charAt(step)}W`;
+        words = words.with(place, word);
+        context = await put(devices[by], key, format(words), context);
+        last.set(place, { by, place, word });
       }
-      const merge = await open(key);
-      for (const { question, columns, credits } of cardsOf(merge)) {
-        const { value, json } = merge.model?.columns[columns[0] ?? -1] ?? assert.fail();
-        const own = sides.find(({ content }) => JSON.stringify(content) === JSON.stringify(json ?? value));
-        const bases = question.decisions.map(({ base }) => base);
-        const made = own?.changes.filter(({ place }) => has(bases, ORIGINAL[place])) ?? [];
-        const named = credits.flatMap(({ authors, at }) => authors.map(({ person }) => (at && person) ?? 'unknown'));
-        assert.deepEqual(distinct(named), distinct(made.map(({ by }) => by)), `${key} ${question.id}`);
-      }
-      merge.takeVersion(answer);
-      if (run % 2 === 0) for (const question of merge.automatic) merge.reset(question);
-      await merge.save();
-      const result = merge.saved?.value?.value ?? assert.fail(key);
-      const all = sides.flatMap(({ changes }) => changes);
-      // In a text, a removal is lost only if the removed words return.
-      const isReplaced = (at: number): boolean =>
-        ['row', 'checklist'].includes(kind) &&
-        all.some(({ place, word }) => place === at && word !== null && has(result, word));
-      for (const { changes } of sides) {
-        const lost = changes.filter(({ place, word }) =>
-          word === null ? has(result, ORIGINAL[place]) || isReplaced(place) : !has(result, word),
-        );
-        losers.push(...distinct(lost.filter(({ by }) => by !== 'anna').map(({ by }) => `${by} ${key}`)));
-      }
+      sides.push({ changes: [...last.values()], content: format(words) });
     }
-    await assertNotified(losers);
-  });
+    const merge = await open(key);
+    for (const { question, columns, credits } of cardsOf(merge)) {
+      const { value, json } = merge.model?.columns[columns[0] ?? -1] ?? assert.fail();
+      const own = sides.find(({ content }) => JSON.stringify(content) === JSON.stringify(json ?? value));
+      const bases = question.decisions.map(({ base }) => base);
+      const made = own?.changes.filter(({ place }) => has(bases, ORIGINAL[place])) ?? [];
+      const named = credits.flatMap(({ authors, at }) => authors.map(({ person }) => (at && person) ?? 'unknown'));
+      assert.deepEqual(distinct(named), distinct(made.map(({ by }) => by)), `${key} ${question.id}`);
+    }
+    merge.takeVersion(answer);
+    if (run % 2 === 0) for (const question of merge.automatic) merge.reset(question);
+    await merge.save();
+    const result = merge.saved?.value?.value ?? assert.fail(key);
+    const all = sides.flatMap(({ changes }) => changes);
+    // In a text, a removal is lost only if the removed words return.
+    const isReplaced = (at: number): boolean =>
+      ['row', 'checklist'].includes(kind) &&
+      all.some(({ place, word }) => place === at && word !== null && has(result, word));
+    for (const { changes } of sides) {
+      const lost = changes.filter(({ place, word }) =>
+        word === null ? has(result, ORIGINAL[place]) || isReplaced(place) : !has(result, word),
+      );
+      losers.push(...distinct(lost.filter(({ by }) => by !== 'anna').map(({ by }) => `${by} ${key}`)));
+    }
+  }
+  await assertNotified(losers);
+}
 
-test('whichever cards of a checklist are chosen, the right people are named and notified', TIMEOUT, async (t) => {
+for (const kind of Object.keys(FORMATS) as (keyof typeof FORMATS)[]) {
+  test(`in a ${kind}, who is named made the change, and who is notified lost one`, TIMEOUT, (t) =>
+    checkStories(t, kind, FIRST_STORIES),
+  );
+
+  // @tier full
+  test(`twenty conflicts in a ${kind} name and notify the right people`, TIMEOUT, (t) =>
+    checkStories(t, kind, STORIES),
+  );
+}
+
+async function checkChecklistCards(t: TestContext, stories: typeof STORIES): Promise<void> {
   const { put, open, assertNotified, ...devices } = await setUp(t);
   const original = [0, 1].map((id) => ({ id, text: ORIGINAL[id]!, done: false }));
   type Item = (typeof original)[number];
@@ -196,7 +208,16 @@ test('whichever cards of a checklist are chosen, the right people are named and 
     }
   }
   await assertNotified(losers);
-});
+}
+
+test('whichever cards of a checklist are chosen, the right people are named and notified', TIMEOUT, (t) =>
+  checkChecklistCards(t, FIRST_STORIES),
+);
+
+// @tier full
+test('twenty choices of checklist cards name and notify the right people', TIMEOUT, (t) =>
+  checkChecklistCards(t, STORIES),
+);
 
 test('a price keeps its author and time after an offline spell, and after an undo', TIMEOUT, async (t) => {
   const { team, anna, ben, cleo, put, open, assertNotified } = await setUp(t);

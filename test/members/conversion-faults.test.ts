@@ -95,50 +95,66 @@ async function prepare(t: TestContext, enabled: boolean) {
   return { ada, save, load, convert, assertWhole, assertClean, assertUndoes };
 }
 
+async function checkCrashes(t: TestContext, enabled: boolean, stride: number): Promise<void> {
+  const { ada, save, load, convert, assertWhole, assertClean, assertUndoes } = await prepare(t, enabled);
+  const crashes: string[] = [];
+  let steps = 0;
+  const crash = (): void => {
+    if (steps % stride === 0) crashes.push(save(`crash-${steps}`));
+    steps += 1;
+  };
+  await intercepting(ada.dataDir, crash, convert);
+  let outcomes = '';
+  for (const saved of crashes) {
+    await load(saved);
+    await ada.start();
+    outcomes += ((await assertWhole()) === enabled ? 'N' : 'o').repeat(stride);
+    await assertClean();
+  }
+  assert.match(outcomes, /^o{10,}N{10,}$/);
+  t.diagnostic(`${steps} steps`);
+  await assertUndoes();
+}
+
+async function checkFullDisk(t: TestContext, enabled: boolean, staysFull: boolean, stride: number): Promise<void> {
+  const { ada, save, load, convert, assertWhole, assertClean } = await prepare(t, enabled);
+  const saved = save('saved');
+  for (let failing = 1; ; failing += stride) {
+    assert.ok(failing < STEPS_MAX);
+    await load(saved);
+    await ada.start();
+    let steps = 0;
+    const fail = (needsSpace: boolean): void => {
+      if (staysFull ? needsSpace && (steps += 1) >= failing : (steps += 1) === failing) noSpace();
+    };
+    const state = await intercepting(ada.dataDir, fail, convert);
+    if (state.enabled !== enabled)
+      assert.match(state.error?.message ?? '', /Your data is unchanged\. The disk is full/);
+    assert.equal(await assertWhole(), state.enabled);
+    await ada.stop();
+    await ada.start();
+    assert.equal(await assertWhole(), state.enabled);
+    await assertClean();
+    if (steps < failing) return assert.ok(steps > 10 && state.enabled === enabled);
+  }
+}
+
 for (const enabled of [true, false]) {
   const doing = enabled ? 'encrypting' : 'decrypting';
 
-  test(`${doing} survives a crash at every step, and has one commit point`, LONG, async (t) => {
-    const { ada, save, load, convert, assertWhole, assertClean, assertUndoes } = await prepare(t, enabled);
-    const crashes: string[] = [];
-    await intercepting(ada.dataDir, () => crashes.push(save(`crash-${crashes.length}`)), convert);
-    let outcomes = '';
-    for (const saved of crashes) {
-      await load(saved);
-      await ada.start();
-      outcomes += (await assertWhole()) === enabled ? 'N' : 'o';
-      await assertClean();
-    }
-    assert.match(outcomes, /^o{10,}N{10,}$/);
-    t.diagnostic(`${crashes.length} steps`);
-    await assertUndoes();
-  });
+  test(`${doing} survives a crash at one step in five`, LONG, (t) => checkCrashes(t, enabled, 5));
 
-  for (const staysFull of [false, true])
-    test(
-      `${doing} survives a disk that ${staysFull ? 'stays full from' : 'fails once at'} every step`,
-      LONG,
-      async (t) => {
-        const { ada, save, load, convert, assertWhole, assertClean } = await prepare(t, enabled);
-        const saved = save('saved');
-        for (let failing = 1; ; failing += 1) {
-          assert.ok(failing < STEPS_MAX);
-          await load(saved);
-          await ada.start();
-          let steps = 0;
-          const fail = (needsSpace: boolean): void => {
-            if (staysFull ? needsSpace && (steps += 1) >= failing : (steps += 1) === failing) noSpace();
-          };
-          const state = await intercepting(ada.dataDir, fail, convert);
-          if (state.enabled !== enabled)
-            assert.match(state.error?.message ?? '', /Your data is unchanged\. The disk is full/);
-          assert.equal(await assertWhole(), state.enabled);
-          await ada.stop();
-          await ada.start();
-          assert.equal(await assertWhole(), state.enabled);
-          await assertClean();
-          if (steps < failing) return assert.ok(steps > 10 && state.enabled === enabled);
-        }
-      },
+  // @tier full
+  test(`${doing} survives a crash at every step, and has one commit point`, LONG, (t) => checkCrashes(t, enabled, 1));
+
+  for (const staysFull of [false, true]) {
+    const fault = staysFull ? 'stays full from' : 'fails once at';
+
+    test(`${doing} survives a disk that ${fault} one step in 13`, LONG, (t) =>
+      checkFullDisk(t, enabled, staysFull, 13),
     );
+
+    // @tier full
+    test(`${doing} survives a disk that ${fault} every step`, LONG, (t) => checkFullDisk(t, enabled, staysFull, 1));
+  }
 }

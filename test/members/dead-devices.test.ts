@@ -157,35 +157,39 @@ async function office(t: TestContext) {
   return { team, idOf: (device: Device) => ids.get(device)!, holdersOf, expectCopies, expectToOpen, replace };
 }
 
-for (const manner of ['singly', 'together'])
-  test(`all devices are replaced in five years, and then removed ${manner}`, TIMEOUT, async (t) => {
-    const { team, idOf, expectCopies, expectToOpen, replace } = await office(t);
-    const dead = [...team.devices];
-    for (const device of dead) {
-      await replace(device);
-      await expectToOpen(living(team).at(-1)!);
-    }
-    for (const device of living(team)) await expectToOpen(device);
+async function replaceAll(t: TestContext, manner: 'singly' | 'together'): Promise<void> {
+  const { team, idOf, expectCopies, expectToOpen, replace } = await office(t);
+  const dead = [...team.devices];
+  for (const device of dead) {
+    await replace(device);
+    await expectToOpen(living(team).at(-1)!);
+  }
+  for (const device of living(team)) await expectToOpen(device);
 
-    const admin = living(team)[0]!;
-    for (const members of manner === 'singly' ? dead.map((one) => [idOf(one)]) : [dead.map(idOf)]) {
-      await admin.call('removeMembers', { members, force: true });
-      // A read may be refused during the transfers, but must not miss.
-      for (const device of living(team))
-        await expectToOpen(device).catch((error: { code?: string }) => {
-          if (error.code !== 'QUORUM_UNREACHABLE') throw error;
-        });
-      await team.skip(HOUR_MS);
-    }
-    await inHours(team, () => expectCopies(3, 3));
-    // The collector frees a part in its second hourly sweep.
-    await team.skip(3 * HOUR_MS);
-    for (const device of living(team)) {
-      await expectToOpen(device);
-      const { membership, copies } = await device.call('status', {});
-      assert.deepEqual([membership?.status, copies, device.errors], ['up', undefined, []]);
-    }
-  });
+  const admin = living(team)[0]!;
+  for (const members of manner === 'singly' ? dead.map((one) => [idOf(one)]) : [dead.map(idOf)]) {
+    await admin.call('removeMembers', { members, force: true });
+    // A read may be refused during the transfers, but must not miss.
+    for (const device of living(team))
+      await expectToOpen(device).catch((error: { code?: string }) => {
+        if (error.code !== 'QUORUM_UNREACHABLE') throw error;
+      });
+    await team.skip(HOUR_MS);
+  }
+  await inHours(team, () => expectCopies(3, 3));
+  // The collector frees a part in its second hourly sweep.
+  await team.skip(3 * HOUR_MS);
+  for (const device of living(team)) {
+    await expectToOpen(device);
+    const { membership, copies } = await device.call('status', {});
+    assert.deepEqual([membership?.status, copies, device.errors], ['up', undefined, []]);
+  }
+}
+
+// @tier full
+test('all devices are replaced in five years, and then removed singly', TIMEOUT, (t) => replaceAll(t, 'singly'));
+
+test('all devices are replaced in five years, and then removed together', TIMEOUT, (t) => replaceAll(t, 'together'));
 
 test('an owner returns with an edit after the Trash was emptied', TIMEOUT, async (t) => {
   const { team, holdersOf, expectCopies } = await office(t);

@@ -1,4 +1,4 @@
-// @tier ci
+// @tier full: twelve whole members
 /** Mirrors and deleted folders in a team of twelve, of which eight are off. */
 import assert from 'node:assert/strict';
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

@@ -1,4 +1,4 @@
-// @tier ci
+// @tier full: a long simulation
 /**
  * Twelve PCs work for a week with the default settings, and all are shut down each evening. One joins and one leaves,
  * beginning on Monday. The leaver works every second morning, and a third of her colleagues is off each day. Ada goes
@@ -101,7 +101,6 @@ test('TR-39 an office that shuts down each night ends a join and a leave in a we
   for (const { errors } of team.devices) assert.deepEqual(errors, []);
 });
 
-// @tier full: tests the scenario
 test('caught: a restart voids the confirmations of a leave', TIMEOUT, async (t) => {
   t.mock.method(IntactBoots.prototype, 'marks', () => []);
   assert.ok(!(await playWeek(t)).ended.has('leave'));

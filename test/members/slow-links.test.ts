@@ -21,7 +21,8 @@ const TEXT = { encoding: 'utf8', contentType: 'text/markdown' } as const;
 const PACED_WIFI = { ...WIFI, queueMs: 100 };
 /** Small enough to be stored as one value. */
 const PHOTO_BYTES = 0.9 * MB;
-const TEAMS = [[], ['dan', 'eve']] as const;
+/** These make a team of five, which has more members than copies. */
+const OTHERS = ['dan', 'eve'];
 
 /** The laptop needs 32 s to receive the file. */
 async function besideFullLink(t: TestContext, others: readonly string[] = []) {
@@ -84,45 +85,49 @@ test('a new note does not wait for a slow owner, and gets its birth', TIMEOUT, a
   for (const name of names) assert.equal(await birthsAt(team, ben, name), 1);
 });
 
-for (const others of TEAMS)
-  test(`everyday tasks do not wait for a full link in a team of ${3 + others.length}`, TIMEOUT, async (t) => {
-    const { team, ben } = await besideFullLink(t, others);
-    const api = apiOf(ben);
-    const slow: string[] = [];
-    const time = async (task: string, work: () => Promise<unknown>): Promise<void> => {
-      const ms = await timeOf(team, work);
-      if (ms > WIRED_MS) slow.push(`${task}: ${Math.round(ms)} ms`);
+async function checkEverydayTasks(t: TestContext, others: readonly string[]): Promise<void> {
+  const { team, ben } = await besideFullLink(t, others);
+  const api = apiOf(ben);
+  const slow: string[] = [];
+  const time = async (task: string, work: () => Promise<unknown>): Promise<void> => {
+    const ms = await timeOf(team, work);
+    if (ms > WIRED_MS) slow.push(`${task}: ${Math.round(ms)} ms`);
+  };
+  // Reads take turns among the owners, and every eighth asks all of them.
+  for (let round = 0; round < 8; round += 1) {
+    const name = { bucket: BUCKET, key: `Note ${round}.md` };
+    let context = '';
+    const create = async (value: string): Promise<void> => {
+      await freeKey({ keys: (params) => api.keys({ ...params, here: true }) }, name.bucket, name.key);
+      const read = await readOrBegin(api, name, true);
+      // Programs also write over a deletion without its context.
+      context = await save(api, name, value, read.context === '' || round % 2 === 1 ? undefined : read.context);
     };
-    // Reads take turns among the owners, and every eighth asks all of them.
-    for (let round = 0; round < 8; round += 1) {
-      const name = { bucket: BUCKET, key: `Note ${round}.md` };
-      let context = '';
-      const create = async (value: string): Promise<void> => {
-        await freeKey({ keys: (params) => api.keys({ ...params, here: true }) }, name.bucket, name.key);
-        const read = await readOrBegin(api, name, true);
-        // Programs also write over a deletion without its context.
-        context = await save(api, name, value, read.context === '' || round % 2 === 1 ? undefined : read.context);
-      };
-      await time('create', () => create('plan'));
-      await time('open', async () => {
-        await readOrBegin(api, name, false);
-        await Promise.all([readKey(api, name), api.links(name), api.comments(name)]);
-      });
-      await time('save', () => save(api, name, 'plan for [[Old.bin]]', context));
-      await time('search', () => api.search({ q: 'plan', loose: true }));
-      await time('delete', () => readKey(api, name).then(() => api.deleteRecord(name)));
-      await time('list', async () => {
-        await api.keys({ bucket: BUCKET, limit: 100, here: true });
-        await api.summaries({ bucket: BUCKET, keys: ['Old.bin', name.key] });
-      });
-      await time('list with a quorum', () => Promise.all([api.keys({ bucket: BUCKET }), api.conflicts({})]));
-      await time('create again', () => create('another'));
-    }
-    assert.deepEqual(slow, []);
-    const members = await ben.call('members', {});
-    assert.equal(members.find(({ name }) => name === 'laptop')?.liveness, 'alive');
-    assert.ok((await timeOf(team, () => api.buckets({}))) > WIFI.queueMs, 'the link is still full');
-  });
+    await time('create', () => create('plan'));
+    await time('open', async () => {
+      await readOrBegin(api, name, false);
+      await Promise.all([readKey(api, name), api.links(name), api.comments(name)]);
+    });
+    await time('save', () => save(api, name, 'plan for [[Old.bin]]', context));
+    await time('search', () => api.search({ q: 'plan', loose: true }));
+    await time('delete', () => readKey(api, name).then(() => api.deleteRecord(name)));
+    await time('list', async () => {
+      await api.keys({ bucket: BUCKET, limit: 100, here: true });
+      await api.summaries({ bucket: BUCKET, keys: ['Old.bin', name.key] });
+    });
+    await time('list with a quorum', () => Promise.all([api.keys({ bucket: BUCKET }), api.conflicts({})]));
+    await time('create again', () => create('another'));
+  }
+  assert.deepEqual(slow, []);
+  const members = await ben.call('members', {});
+  assert.equal(members.find(({ name }) => name === 'laptop')?.liveness, 'alive');
+  assert.ok((await timeOf(team, () => api.buckets({}))) > WIFI.queueMs, 'the link is still full');
+}
+
+// @tier full
+test('everyday tasks do not wait for a full link in a team of 3', TIMEOUT, (t) => checkEverydayTasks(t, []));
+
+test('everyday tasks do not wait for a full link in a team of 5', TIMEOUT, (t) => checkEverydayTasks(t, OTHERS));
 
 test('a rename waits for the slow owner only to learn that the title is free', TIMEOUT, async (t) => {
   const { team, ben } = await besideFullLink(t);
@@ -161,25 +166,38 @@ test('what only a slow owner has is not reported as missing', TIMEOUT, async (t)
   assert.equal(outcome.kind === 'exported' && outcome.siblings.length, 1);
 });
 
-for (const others of TEAMS)
-  for (const [way, start] of Object.entries(UPLOADS))
-    test(
-      `a desk's ${way} upload does not wait for the laptop in a team of ${3 + others.length}`,
-      TIMEOUT,
-      async (t) => {
-        const { team, ada } = await formOffice(t, others);
-        const wiredMs = await timeOf(team, () => start(ada, 'Wired.bin', 20 * MB));
-        await team.pass(5_000);
-        // Without a delay, nothing shows that the link is slow until a file fills it.
-        team.network.shape('laptop', { ...WIFI, delayMs: 0 });
-        for (const key of ['Idle link.bin', 'Full link.bin']) {
-          const ms = await timeOf(team, () => start(ada, key, 20 * MB));
-          assert.ok(ms <= 2 * wiredMs, `${key}: ${Math.round(ms)} ms instead of ${Math.round(wiredMs)} ms`);
-        }
-        await team.separate([team.devices[2]!]);
-        assert.ok((await leastCopies(team, ada, 'Full link.bin')) >= 2);
-      },
-    );
+async function checkDeskUpload(t: TestContext, way: keyof typeof UPLOADS, others: readonly string[]): Promise<void> {
+  const start = UPLOADS[way];
+  const { team, ada } = await formOffice(t, others);
+  const wiredMs = await timeOf(team, () => start(ada, 'Wired.bin', 20 * MB));
+  await team.pass(5_000);
+  // Without a delay, nothing shows that the link is slow until a file fills it.
+  team.network.shape('laptop', { ...WIFI, delayMs: 0 });
+  for (const key of ['Idle link.bin', 'Full link.bin']) {
+    const ms = await timeOf(team, () => start(ada, key, 20 * MB));
+    assert.ok(ms <= 2 * wiredMs, `${key}: ${Math.round(ms)} ms instead of ${Math.round(wiredMs)} ms`);
+  }
+  await team.separate([team.devices[2]!]);
+  assert.ok((await leastCopies(team, ada, 'Full link.bin')) >= 2);
+}
+
+test("a desk's window upload does not wait for the laptop in a team of 3", TIMEOUT, (t) =>
+  checkDeskUpload(t, 'window', []),
+);
+
+// @tier full
+test("a desk's stream upload does not wait for the laptop in a team of 3", TIMEOUT, (t) =>
+  checkDeskUpload(t, 'stream', []),
+);
+
+// @tier full
+test("a desk's window upload does not wait for the laptop in a team of 5", TIMEOUT, (t) =>
+  checkDeskUpload(t, 'window', OTHERS),
+);
+
+test("a desk's stream upload does not wait for the laptop in a team of 5", TIMEOUT, (t) =>
+  checkDeskUpload(t, 'stream', OTHERS),
+);
 
 test('a new note does not wait for the laptop while another desk is off', TIMEOUT, async (t) => {
   const { team, ada } = await formOffice(t, ['dan']);
@@ -201,16 +219,22 @@ test('the window opens a new page at once while another desk is off', TIMEOUT, a
   assert.ok(ms < WIRED_MS, `the operation took ${ms} ms`);
 });
 
-for (const others of TEAMS)
-  test(`a laptop on 1 Mbit/s sends each copy of a part once in a team of ${3 + others.length}`, TIMEOUT, async (t) => {
-    const { team, ada, laptop } = await formOffice(t, others);
-    const link = team.network.shape('laptop', { ...WIFI, bytesPerSecond: MB / 8 });
-    await team.run(UPLOADS.stream(laptop, 'Scan.bin', 8 * MB));
-    await team.pass(35_000);
-    assert.ok(link.up.carriedBytes < 2.1 * 8 * MB, `${link.up.carriedBytes} bytes sent`);
-    assert.ok(link.down.carriedBytes < 0.3 * MB, `${link.down.carriedBytes} bytes received`);
-    await team.until(async () => assert.ok((await leastCopies(team, ada, 'Scan.bin')) >= 3));
-  });
+async function checkLaptopUpload(t: TestContext, others: readonly string[]): Promise<void> {
+  const { team, ada, laptop } = await formOffice(t, others);
+  const link = team.network.shape('laptop', { ...WIFI, bytesPerSecond: MB / 8 });
+  await team.run(UPLOADS.stream(laptop, 'Scan.bin', 8 * MB));
+  await team.pass(35_000);
+  assert.ok(link.up.carriedBytes < 2.1 * 8 * MB, `${link.up.carriedBytes} bytes sent`);
+  assert.ok(link.down.carriedBytes < 0.3 * MB, `${link.down.carriedBytes} bytes received`);
+  await team.until(async () => assert.ok((await leastCopies(team, ada, 'Scan.bin')) >= 3));
+}
+
+// @tier full
+test('a laptop on 1 Mbit/s sends each copy of a part once in a team of 3', TIMEOUT, (t) => checkLaptopUpload(t, []));
+
+test('a laptop on 1 Mbit/s sends each copy of a part once in a team of 5', TIMEOUT, (t) =>
+  checkLaptopUpload(t, OTHERS),
+);
 
 test('large values cross a slow link once, and notes overtake them', TIMEOUT, async (t) => {
   const { team, ada, laptop } = await formOffice(t);
