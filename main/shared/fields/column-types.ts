@@ -60,7 +60,7 @@ export const isTypable = (name: string | undefined): boolean => name !== 'formul
 export const mayBeMultiple = (name: string): boolean =>
   declaredKind(name).list !== undefined && declaredKind(name).combination !== 'union';
 
-/** Release 0.10 stores any value under `multiple`. */
+/** Release 0.10 stored any value under `multiple`. */
 export interface ListColumn {
   readonly kind: string;
   readonly multiple?: unknown;

@@ -1,6 +1,6 @@
 /**
  * A string with a Markdown link, `[name](target)`, so that moves and backlinks treat it like any link in a field.
- * Several links share the string: release 0.10 finds no link in an array, and would delete its files as unused.
+ * Several links share the string: release 0.10 found no link in an array, and all releases must merge a cell alike.
  */
 import { linksIn, splitAtLinks, type FieldLink } from '../../links/field-links.ts';
 import { percentDecode } from '../../links/targets.ts';

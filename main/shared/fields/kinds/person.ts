@@ -27,7 +27,7 @@ export const declaredPerson: Declared<People> = {
   }),
 };
 
-/** One name stays a string, which release 0.10 reads too. */
+/** One name stays a string, as in a column without `multiple`. */
 export function peopleValue<Name>(names: readonly Name[]): Name | readonly Name[] | null {
   return names.length > 1 ? names : (names[0] ?? null);
 }
