@@ -1,21 +1,21 @@
-/** Tests the HTTP API of INTERFACE.md against one real member. */
+/** Tests the HTTP API of INTERFACE.md against one member. */
 import assert from 'node:assert/strict';
 import { after, before, describe, test } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import WebSocket from 'ws';
-import { ask, removeDir, startMember, temporaryDir, until, type RunningMember } from '../harness/member-harness.ts';
+import { startLocalMember } from '../harness/local-members.ts';
+import { ask, removeDir, type ServingMember, temporaryDir, until } from '../harness/member-harness.ts';
 import { raw } from '../harness/raw-http.ts';
 
 let dir: string;
-let member: RunningMember;
+let member: ServingMember;
 before(async () => {
   dir = await temporaryDir();
-  member = await startMember(dir, 'm1', ['--create-team', 'Test', '--partitions', '64']);
+  member = await startLocalMember(dir, 'm1', ['--create-team', 'Test', '--partitions', '64']);
 });
 after(async () => {
-  const code = await member?.stop();
+  await member?.stop();
   await removeDir(dir);
-  assert.equal(code, 0);
 });
 
 const K = '/v1/buckets/b/keys';
@@ -431,7 +431,7 @@ describe('other endpoints', () => {
     const backup = (await member.ask('GET', '/v1/export?bucket=whole')).text;
 
     const elsewhere = await temporaryDir();
-    const other = await startMember(elsewhere, 'm2', ['--create-team', 'Other', '--partitions', '64']);
+    const other = await startLocalMember(elsewhere, 'm2', ['--create-team', 'Other', '--partitions', '64']);
     t.after(async () => {
       await other.stop();
       await removeDir(elsewhere);

@@ -114,7 +114,11 @@ async function openShell(t: TestContext): Promise<{ readonly clone: string; read
   const clone = await makeClone(home);
   const shell = spawn('unshare', ['--net', 'sh', '-c', 'ip link set lo up && exec bash'], {
     cwd: clone,
-    env: { HOME: home, PATH: [dirname(process.execPath), process.env['PATH']].join(delimiter) },
+    env: {
+      HOME: home,
+      PATH: [dirname(process.execPath), process.env['PATH']].join(delimiter),
+      NODE_COMPILE_CACHE: process.env['NODE_COMPILE_CACHE'],
+    },
     stdio: ['pipe', 'pipe', 'inherit'],
     timeout: PATIENCE_MS,
   });

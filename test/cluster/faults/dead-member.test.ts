@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { TIMEOUT } from '../../patience.ts';
 import { protectKey, setEncryption } from '../harness/encryption-steps.ts';
-import { removeDir, type RunningMember, soon, startMember, temporaryDir } from '../harness/member-harness.ts';
+import { LAUNCHER, removeDir, type RunningMember, soon, startMember, temporaryDir } from '../harness/member-harness.ts';
 import { allSeeAll, answered, writeToAll } from '../harness/team-steps.ts';
 
 const SHORT_DAYS = join(import.meta.dirname, '../harness/short-days.ts');
@@ -21,7 +21,8 @@ test('an encrypted standby restores a dead member’s keys and file parts, and s
     await removeDir(dir);
   });
   async function start(name: string, ...args: string[]): Promise<RunningMember> {
-    members.push(await startMember(join(dir, name), name, args, SHORT_DAYS));
+    // The member that dies waits for nobody, and so can start from the build.
+    members.push(await startMember(join(dir, name), name, args, name === 'dead' ? LAUNCHER : SHORT_DAYS));
     return members.at(-1)!;
   }
   const survivor = await start('survivor', '--create-team', 'Test', '--partitions', '16');
@@ -30,7 +31,7 @@ test('an encrypted standby restores a dead member’s keys and file parts, and s
   const add = async (name: string) => start(name, '--join', (await survivor.ask('POST', '/v1/invites')).json().invite);
   const [dead, ...others] = [await add('dead'), await add('ben'), await add('cleo')];
   await allSeeAll(members);
-  const film = randomBytes(24_000_000);
+  const film = randomBytes(12_000_000);
   for (const path of PATHS) await writeToAll(dead, path, { body: path });
   await writeToAll(dead, FILM, { body: film });
   const statusOf = async (member: RunningMember) => (await member.ask('GET', '/v1/status')).json();

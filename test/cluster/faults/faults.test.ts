@@ -1,5 +1,5 @@
 // @tier ci
-/** Tests members that are killed, hung, stopped, started twice, or restarted with an empty store. */
+/** Tests members that are killed, stopped, started twice, or restarted with an empty store. */
 import assert from 'node:assert/strict';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -13,7 +13,7 @@ import {
   until,
   type RunningMember,
 } from '../harness/member-harness.ts';
-import { allKept, allSeeAll, answered, copyAt, timed, writeToAll, writeUntilDead } from '../harness/team-steps.ts';
+import { allKept, allSeeAll, answered, copyAt, writeToAll, writeUntilDead } from '../harness/team-steps.ts';
 
 const KEYS = '/v1/buckets/b/keys';
 const KILL_ROUNDS = 3;
@@ -31,7 +31,6 @@ async function withTeam(run: (members: Three, dir: string) => Promise<void>): Pr
   try {
     await run(members, dir);
   } finally {
-    for (const member of members) member.child.kill('SIGCONT');
     await Promise.all(members.map((member) => member.kill()));
     await removeDir(dir);
   }
@@ -60,28 +59,6 @@ describe('process failures', TIMEOUT, () => {
       await member.kill();
       await removeDir(dir);
     }
-  });
-
-  test('one hung member of three fails no request', async (context) => {
-    await withTeam(async (members) => {
-      const [first, second, third] = members;
-      third.child.kill('SIGSTOP');
-      for (let round = 0; round < 4; round += 1) {
-        const [writer, reader] = round % 2 === 0 ? [first, second] : [second, first];
-        const put = await timed(() => writer.ask('PUT', `${KEYS}/hung-${round}`, { body: `${round}` }));
-        const get = await timed(() => reader.ask('GET', `${KEYS}/hung-${round}`));
-        assert.deepEqual([put.answer.status, get.answer.status, get.answer.text], [200, 200, `${round}`]);
-        context.diagnostic(`put ${put.tookMs} ms, get ${get.tookMs} ms`);
-      }
-      third.child.kill('SIGCONT');
-      for (let round = 0; round < 4; round += 1) {
-        await until(
-          `hung-${round} is replicated`,
-          async () => (await copyAt(first, third.memberId, `${KEYS}/hung-${round}`)) === 1,
-        );
-      }
-      await allSeeAll(members);
-    });
   });
 
   test('a device with an empty store rejoins, is refilled and loses no writes', async () => {

@@ -20,6 +20,7 @@ import {
   temporaryDir,
   type ServingMember,
 } from '../harness/member-harness.ts';
+import { allSeeAll, copyAt } from '../harness/team-steps.ts';
 
 const OPTIONS = { ...TIMEOUT, skip: SKIP.withoutShell };
 const BLOCKABLE = [process.execPath, '--import', new URL('../harness/blocked-pool.ts', import.meta.url).href];
@@ -52,6 +53,20 @@ const membersAt = async (at: ServingMember): Promise<MemberInfo[]> => (await ask
 const symptomsAt = async (at: ServingMember) => (await membersAt(at)).find(({ name }) => name === 'm3')?.symptoms ?? [];
 const findingsAt = async (at: ServingMember): Promise<string[]> =>
   ((await ask(at, '/v1/doctor')).json() as DoctorReport).findings.map(({ id }) => id);
+
+test('one hung member of three fails no request', OPTIONS, async (t) => {
+  const paths = [0, 1, 2, 3].map((round) => `/v1/buckets/b/keys/hung-${round}`);
+  hung.child.kill('SIGSTOP');
+  t.after(() => hung.child.kill('SIGCONT'));
+  for (const [round, path] of paths.entries()) {
+    const put = await member(round % 2).ask('PUT', path, { body: `${round}` });
+    const get = await member(1 - (round % 2)).ask('GET', path);
+    assert.deepEqual([put.status, get.status, get.text], [200, 200, `${round}`]);
+  }
+  hung.child.kill('SIGCONT');
+  for (const path of paths) await soon(async () => assert.equal(await copyAt(member(0), hung.memberId, path), 1));
+  await allSeeAll(members);
+});
 
 test(
   'a member whose thread pool is blocked reports a hung disk, loses its clients and recovers',

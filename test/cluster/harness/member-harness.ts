@@ -17,6 +17,7 @@ import { PATIENCE_MS } from '../../patience.ts';
 export const LAUNCHER =
   process.env['TEST_LAUNCHER'] ?? fileURLToPath(new URL('../../../main/ringleaf.js', import.meta.url));
 const LOG_CHARS_MAX = 65_536;
+const POLL_MS_MAX = 400;
 /** On Windows, `kill('SIGTERM')` ends a process at once. There a member gets the signal when its IPC channel closes. */
 const HAS_SIGNALS = process.platform !== 'win32';
 const SIGTERM_ON_DISCONNECT =
@@ -264,11 +265,11 @@ export async function formTeamWith<Member extends ServingMember>(
   }
 }
 
-export async function until(what: string, isSo: () => Promise<boolean>, pollMs = 100): Promise<void> {
-  const deadline = performance.now() + PATIENCE_MS;
-  while (performance.now() < deadline) {
+export async function until(what: string, isSo: () => Promise<boolean>, pollMs?: number): Promise<void> {
+  const beganMs = performance.now();
+  while (performance.now() < beganMs + PATIENCE_MS) {
     if (await isSo()) return;
-    await new Promise((resolve) => setTimeout(resolve, pollMs));
+    await new Promise((resolve) => setTimeout(resolve, pollMs ?? backoffMs(beganMs, 100)));
   }
   throw new Error(`timed out waiting until ${what}`);
 }
@@ -279,16 +280,21 @@ export async function until(what: string, isSo: () => Promise<boolean>, pollMs =
  * @throws the assertion's last error on timeout.
  */
 export async function soon(holds: () => Promise<void>): Promise<void> {
-  const deadline = performance.now() + PATIENCE_MS;
+  const beganMs = performance.now();
   for (;;) {
     try {
       await holds();
       return;
     } catch (error) {
-      if (performance.now() >= deadline) throw error;
+      if (performance.now() >= beganMs + PATIENCE_MS) throw error;
     }
-    await new Promise((resolve) => setTimeout(resolve, 50));
+    await new Promise((resolve) => setTimeout(resolve, backoffMs(beganMs, 50)));
   }
+}
+
+/** A long wait polls less often, because on a busy machine the polls would cost more than the awaited work. */
+function backoffMs(beganMs: number, leastMs: number): number {
+  return Math.min(POLL_MS_MAX, Math.max(leastMs, (performance.now() - beganMs) / 5));
 }
 
 /** Arguments that restart a member at its previous address, where its peers will find it. */

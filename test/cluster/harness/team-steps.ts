@@ -101,12 +101,6 @@ export async function copyAt(asked: Asked, holder: string, path: string): Promis
   return dots.length;
 }
 
-export async function timed(run: () => Promise<Answer>): Promise<{ readonly answer: Answer; readonly tookMs: number }> {
-  const beganMs = performance.now();
-  const answer = await run();
-  return { answer, tookMs: Math.round(performance.now() - beganMs) };
-}
-
 /** Writes keys prefixed with `path` until the member dies, recording only the acknowledged writes. */
 export async function writeUntilDead(member: Asked, path: string, acknowledged: Map<string, string>): Promise<void> {
   for (let number = 0; number < 10_000; number += 1) {

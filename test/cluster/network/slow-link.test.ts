@@ -1,4 +1,4 @@
-// @tier ci
+// @tier full: measures real time
 // @needs namespaces
 /** Files cross a laptop's link, which has a limited rate, delay, jitter and loss. */
 import assert from 'node:assert/strict';
@@ -37,7 +37,6 @@ test('heartbeats and notes pass a file that a laptop sends', TIMEOUT, async (t) 
   await assertCalm(office, office.laptop);
 });
 
-// @tier full: takes a minute
 test('heartbeats and notes pass a file through a relay, in both directions', TIMEOUT, async (t) => {
   const office = await slowOffice(t, { isRelayed: true });
   const seen: MemberInfo[] = (await office.desk.ask('GET', '/v1/members')).json();

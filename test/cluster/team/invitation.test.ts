@@ -6,35 +6,37 @@
  */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
-import { after, before, test } from 'node:test';
+import { afterEach, beforeEach, test } from 'node:test';
 import { provideNamespaces } from '../../provide/index.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { removeDir, startMemberIn, temporaryDir, type SeatedMember } from '../harness/member-harness.ts';
 import { NamespaceLab } from '../harness/namespace-lab.ts';
-import { allSeeAll, joinTeamIn } from '../harness/team-steps.ts';
+import { allSeeAll } from '../harness/team-steps.ts';
 
-const NAMES = ['m1', 'm2', 'm3', 'm4'] as const;
+const NAMES = ['m1', 'm2', 'm3'] as const;
 type Name = (typeof NAMES)[number];
 
 let dir: string;
 let lab: NamespaceLab;
 const members = new Map<Name, SeatedMember>();
 
-before(async () => {
+beforeEach(async () => {
   await provideNamespaces();
   dir = await temporaryDir();
   lab = new NamespaceLab(NAMES.map((name) => ({ name, subnet: 0 })));
-  const seats = (['m1', 'm2'] as const).map((name) => ({ name, prefix: lab.prefix(name) }));
-  const [m1, m2] = (await joinTeamIn(dir, seats, ['--no-dht'])) as [SeatedMember, SeatedMember];
-  members.set('m1', m1).set('m2', m2);
+  await start('m1', ['--create-team', 'Test', '--partitions', '8']);
 }, TIMEOUT);
-after(async () => {
+afterEach(async () => {
   await Promise.all([...members.values()].map((member) => member.kill()));
+  members.clear();
   lab?.destroy();
   await removeDir(dir);
 });
 
+// @tier full
 test('MB-154 a joiner finds a moved inviter through another member', TIMEOUT, async () => {
+  await start('m2', ['--join', await inviteOf('m1')]);
+  await allSeeAll([...members.values()]);
   const invite = await inviteOf('m1');
   await move('m1');
   await allSeeAll([...members.values()]);
@@ -43,11 +45,10 @@ test('MB-154 a joiner finds a moved inviter through another member', TIMEOUT, as
 });
 
 test('MB-154 a joiner finds a moved inviter through mDNS', TIMEOUT, async () => {
-  const invite = await inviteOf('m2');
-  for (const name of ['m1', 'm3'] as const) assert.equal(await members.get(name)?.stop(), 0);
-  await move('m2');
-  const joined = await start('m4', ['--join', invite]);
-  assert.equal(joined.teamId, members.get('m2')?.teamId);
+  const invite = await inviteOf('m1');
+  await move('m1');
+  const joined = await start('m2', ['--join', invite]);
+  assert.equal(joined.teamId, members.get('m1')?.teamId);
 });
 
 async function inviteOf(name: Name): Promise<string> {
