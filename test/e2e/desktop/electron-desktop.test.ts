@@ -17,6 +17,10 @@ import { type FixtureApp, makeFixtureApp } from '../fixture/app.ts';
 import { captureFailedTests } from '../harness/failures.ts';
 import { soon } from '../harness/polling.ts';
 
+declare global {
+  var isRequestHandled: boolean;
+}
+
 const STATUS = {
   memberId: 'me',
   team: { name: 'Orchard' },
@@ -212,7 +216,7 @@ describe('desktop integration', { concurrency: false }, () => {
     const desktop = await launch('no-tray');
     const { app, page } = desktop;
     await untilState(page, { tray: false });
-    await ask(page, { type: 'uploads', state: 'running' });
+    await askAndWait(desktop, { type: 'uploads', state: 'running' });
     await app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.close());
     await untilIn(app, ({ BrowserWindow }) =>
       BrowserWindow.getAllWindows().some((one) => one.webContents.getURL() === 'app://ringleaf/quitting'),
@@ -230,7 +234,7 @@ describe('desktop integration', { concurrency: false }, () => {
         if (data.detail === 'save-typing') document.title = 'saving';
       }),
     );
-    await ask(page, { type: 'typing', isUnsaved: true });
+    await askAndWait(desktop, { type: 'typing', isUnsaved: true });
     await app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.close());
     await untilIn(app, ({ BrowserWindow }) =>
       BrowserWindow.getAllWindows().some((one) => one.webContents.getURL() === 'app://ringleaf/quitting'),
@@ -330,6 +334,21 @@ async function untilAsked({ dataDir }: DesktopUnderTest, name: string): Promise<
 
 async function ask(page: Page, request: object): Promise<void> {
   await page.evaluate((wanted) => window.postMessage({ type: 'ringleaf-desktop-ask', request: wanted }, '/'), request);
+}
+
+/** Returns once the shell has handled the request. A call to the main process could overtake it otherwise. */
+async function askAndWait(
+  { app, page }: DesktopUnderTest,
+  request: { readonly type: string } & Record<string, unknown>,
+): Promise<void> {
+  await app.evaluate(({ ipcMain }, wanted) => {
+    globalThis.isRequestHandled = false;
+    ipcMain.on('ringleaf-desktop-ask', (_event, { type }: { type: string }) => {
+      globalThis.isRequestHandled ||= type === wanted;
+    });
+  }, request.type);
+  await ask(page, request);
+  await untilIn(app, () => globalThis.isRequestHandled);
 }
 
 /** Polls the shell until its state matches `wanted`. Tray detection finishes only after startup. */
