@@ -52,7 +52,7 @@ export class RemovalAdvice {
 
   /** An old device that has stayed off since this one's update was never refused, but lacks the level's marker. */
   #needsUpdate(member: MemberId): boolean {
-    if (this.#releases.isRefused(member)) return true;
+    if (this.#releases.needsUpdate(member)) return true;
     const markers = this.#team.buckets.all().filter(({ bucket }) => bucket.startsWith(`${LEVEL_BUCKETS}${LEVEL}-`));
     return markers.length > 0 && !markers.some(({ bucket }) => bucket.endsWith(`-${member}`));
   }

@@ -67,3 +67,22 @@ test('a backup by 0.10 restores the order of rows', TIMEOUT, async (t) => {
   assert.deepEqual((await cleo.call('restoreBackup', { file: join(team.dir, 'backup.jsonl') })).failed, []);
   assert.deepEqual(await keysInView(cleo, 'tasks', 'Steps'), IN_ORDER);
 });
+
+test('MB-200 a device that 0.11 knew to run 0.10 is named while it stays off', TIMEOUT, async (t) => {
+  const team = await unpackTeam(t, 'mixed-e0e8b487', ['ada', 'ben']);
+  const ada = await team.open('ada');
+  const behind = async () => (await ada.call('status', {})).level?.behind.map(({ name }) => name);
+  await team.pass(60_000);
+  assert.deepEqual(await behind(), ['ben']);
+  const { findings } = await ada.call('doctor', {});
+  assert.deepEqual(
+    findings.filter(({ severity }) => severity !== 'note').map(({ id }) => id),
+    ['too-old'],
+  );
+
+  const ben = await team.open('ben');
+  await team.until(async () => assert.deepEqual(await behind(), []));
+  await ben.stop();
+  await team.pass(60_000);
+  assert.deepEqual([await behind(), await team.run(ada.store.meta('self/older-release/'))], [[], []]);
+});

@@ -13,6 +13,7 @@ import type {
 import type { Finding, Severity } from '../../contract/status/doctor-report.ts';
 import type { Phrase } from '../../contract/phrase.ts';
 import { t } from '../../shared/messages/findings.ts';
+import { isOutdated } from '../../shared/outdated-devices.ts';
 import { lastDialTo } from '../../team/health/team-health.ts';
 import { duration, nameList, permissionAdvice } from '../../shared/phrases.ts';
 import { finding, isInTeam, otherMembers, SHOWN_MAX, subjectOf, findingPhrasesOf } from './finding.ts';
@@ -60,7 +61,8 @@ const CHECKS: readonly Check[] = [
 export function networkFindings(facts: DoctorFacts): readonly Finding[] {
   const { network } = facts;
   if (network === null || !isInTeam(facts)) return [];
-  const others = otherMembers(facts);
+  // The network is not why these are absent, and another finding names them.
+  const others = otherMembers(facts).filter(({ memberId }) => !isOutdated(facts.level, memberId));
   const refusing = new Set(network.refusals.map(({ member }) => member));
   const absent = others.filter(({ liveness }) => liveness !== 'alive');
   const isIsolated = others.length > 0 && absent.length === others.length;
