@@ -157,8 +157,8 @@ export default defineConfig({
   build: {
     outDir: '../dist/renderer',
     emptyOutDir: true,
-    // Browsers that have `light-dark()`, the Set methods and, for pdf.js, `Response.bytes()`.
-    target: ['chrome132', 'firefox130', 'safari18'],
+    // Browsers that have `light-dark()`, ES2024 and the Set methods.
+    target: ['chrome130', 'firefox130', 'safari18'],
     // The content security policy forbids inline scripts.
     modulePreload: { polyfill: false },
     chunkSizeWarningLimit: 1_500,
