@@ -9,7 +9,10 @@ import { runUndo, undoOf, writeMergedContent } from '../../renderer/workspace/co
 import { TIMEOUT } from '../patience.ts';
 import { readLargeFile } from './large-files.ts';
 import { apiOf } from './slow-laptop.ts';
+import { useInlineWorkers } from './use-inline-workers.ts';
 import { formTeam } from './virtual-team.ts';
+
+await useInlineWorkers();
 
 const NAME = { bucket: 'files', key: 'Budget.xlsx' };
 const RENAMED = { bucket: 'files', key: 'Costs.xlsx' };

@@ -6,7 +6,10 @@ import { test, type TestContext } from 'node:test';
 import type { Params } from '../../main/contract/index.ts';
 import { TIMEOUT } from '../patience.ts';
 import { folderWith } from '../unit/main/exchange/imports/folders.ts';
+import { useInlineWorkers } from './use-inline-workers.ts';
 import { type Device, formTeam } from './virtual-team.ts';
+
+await useInlineWorkers();
 
 const bucket = 'shop';
 

@@ -13,7 +13,10 @@ import { TeamSource } from '../../main/exchange/exports/source.ts';
 import { importNow } from '../../main/exchange/sheets/sheet-job.ts';
 import { TIMEOUT } from '../patience.ts';
 import { folderWith } from '../unit/main/exchange/imports/folders.ts';
+import { useInlineWorkers } from './use-inline-workers.ts';
 import { type Device, formTeam } from './virtual-team.ts';
+
+await useInlineWorkers();
 
 type Rows = Readonly<Record<string, { readonly n: number; readonly place: string }>>;
 

@@ -1,4 +1,4 @@
-/** Runs the search index on the main thread. Starting its worker costs more than the rest of a member. */
+/** Runs workers on the main thread. Starting one from source costs more than the rest of a member. */
 import { EventEmitter } from 'node:events';
 import { syncBuiltinESMExports } from 'node:module';
 import threads, { type WorkerOptions } from 'node:worker_threads';
@@ -11,8 +11,14 @@ import { DataKey } from '../../storage/cipher/data-key.ts';
 type Listener = (message: { readonly id: unknown }) => void;
 
 const SEARCH = new URL('../../main/data/search/worker.ts', import.meta.url).href;
-const REAL = { Worker: threads.Worker, parentPort: threads.parentPort };
+const EXCHANGE = new URL('../../main/exchange/', import.meta.url);
+const READERS = ['imports/read-worker.ts', 'sheets/workbook-worker.ts'];
+/** The port is not restored, so that a member which stops later still gets the replies of its index. */
+const REAL = { Worker: threads.Worker };
+/** The scripts that now run on the main thread. */
 const listeners = new Map<string, Listener>();
+/** A script registers its listener only when it is first imported. */
+const imported = new Map<string, Listener>();
 let lastListener: Listener;
 let users = 0;
 
@@ -73,9 +79,20 @@ export function inlineSearch(): () => void {
   return () => count(-1);
 }
 
-/** Also runs a worker without state on the main thread, for the rest of the process. */
-export async function inlineWorker({ href }: URL): Promise<void> {
-  inlineSearch();
+/** Also runs a worker without state on the main thread. Returns a function that restores its real thread. */
+export async function inlineWorker({ href }: URL): Promise<() => void> {
+  const restoreThreads = inlineSearch();
   await import(href);
-  listeners.set(href, lastListener);
+  listeners.set(href, imported.getOrInsert(href, lastListener));
+  return () => {
+    listeners.delete(href);
+    restoreThreads();
+  };
+}
+
+/** Also runs the readers of imports and workbooks on the main thread, without their bounds on memory. */
+export async function inlineReaders(): Promise<() => void> {
+  const restores: (() => void)[] = [];
+  for (const path of READERS) restores.push(await inlineWorker(new URL(path, EXCHANGE)));
+  return () => restores.forEach((restore) => restore());
 }

@@ -8,7 +8,10 @@ import { FOLDER_SETTINGS } from '../../main/data/folders/everywhere.ts';
 import { importNow } from '../../main/exchange/sheets/sheet-job.ts';
 import { DEFAULT_SETTINGS } from '../../p2p/index.ts';
 import { TIMEOUT } from '../patience.ts';
+import { useInlineWorkers } from './use-inline-workers.ts';
 import { type Device, formTeam, type VirtualTeam } from './virtual-team.ts';
+
+await useInlineWorkers();
 
 const CSV = 'key,qty\nBolt,10\n';
 const COUNT = { field: 'qty', label: 'In stock', kind: 'count' } as const;

@@ -9,7 +9,10 @@ import { BasePages } from '../../main/exchange/import-bases/base-pages.ts';
 import { importNow, type SheetState } from '../../main/exchange/sheets/sheet-job.ts';
 import { TIMEOUT } from '../patience.ts';
 import { folderWith } from '../unit/main/exchange/imports/folders.ts';
+import { useInlineWorkers } from './use-inline-workers.ts';
 import { formTeam } from './virtual-team.ts';
+
+await useInlineWorkers();
 
 const bucket = 'shop';
 const MINUTE_MS = 60_000;

@@ -7,7 +7,10 @@ import type { Params, SheetReport } from '../../main/contract/index.ts';
 import { importSheet, type SheetImport } from '../../main/exchange/sheets/index.ts';
 import { TIMEOUT } from '../patience.ts';
 import { untar } from '../untar.ts';
+import { useInlineWorkers } from './use-inline-workers.ts';
 import { type Device, formTeam } from './virtual-team.ts';
+
+await useInlineWorkers();
 
 type Options = Partial<Params<'openSheetImport'>>;
 type Values = Readonly<Record<string, unknown>>;

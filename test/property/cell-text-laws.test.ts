@@ -10,6 +10,9 @@ import { readDate, readValue, valueJson, valueText } from '../../main/shared/mea
 import { expandTyped, parseCell } from '../../renderer/workspace/table/cell-edit.ts';
 import { pasteConverter } from '../../renderer/workspace/table/pasted-values.ts';
 import { loneMember, putRecord } from '../unit/main/data/columns/lone-member.ts';
+import { useInlineWorkers } from '../members/use-inline-workers.ts';
+
+await useInlineWorkers();
 
 const member = await loneMember();
 await putRecord(member, 'linked', 'a', {});

@@ -10,6 +10,9 @@ import { CalendarDate, cellToText, type Cell } from '../../main/shared/fields/ce
 import { isEmptyValue } from '../../main/shared/fields/column-types.ts';
 import { hiddenSuffix, shownTitle, storedTitle } from '../../main/shared/meaning/rows.ts';
 import { loneMember, putRecord } from '../unit/main/data/columns/lone-member.ts';
+import { useInlineWorkers } from '../members/use-inline-workers.ts';
+
+await useInlineWorkers();
 
 /** Each import of a workbook starts a thread. */
 const RUNS = { csv: 10, xlsx: 2 };

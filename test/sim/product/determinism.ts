@@ -5,7 +5,7 @@
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { inlineWorker } from '../../members/inline-threads.ts';
+import { inlineReaders } from '../../members/inline-threads.ts';
 
 type Call = (...args: unknown[]) => unknown;
 
@@ -21,14 +21,13 @@ const LAZY_MODULES = [
   'mirror/stalled-folder.ts',
   'sheets/index.ts',
 ];
-const STATELESS_WORKERS = ['imports/read-worker.ts', 'sheets/workbook-worker.ts'];
 const PATH_CALLS =
   'access appendFile chmod copyFile link lstat mkdir mkdtemp readFile readdir realpath rename rmdir stat statfs truncate unlink utimes rm';
 const STREAM_CALLS = ['open', 'read', 'close'];
 
 export async function makeDeterministic(): Promise<void> {
   for (const path of LAZY_MODULES) await import(new URL(path, EXCHANGE).href);
-  for (const path of STATELESS_WORKERS) await inlineWorker(new URL(path, EXCHANGE));
+  await inlineReaders();
   inlineFiles();
   // Long loops yield according to this clock.
   performance.now = () => 0;

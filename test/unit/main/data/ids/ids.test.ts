@@ -16,6 +16,9 @@ import { startMember, type Member } from '../../../../../main/server/member/memb
 import { realParts } from '../../../../../main/server/member/parts.ts';
 import { isRecordId } from '../../../../../main/shared/record-id.ts';
 import { MOVES_BUCKET } from '../../../../../p2p/index.ts';
+import { useInlineWorkers } from '../../../../members/use-inline-workers.ts';
+
+await useInlineWorkers();
 
 const NOBODY = { passphrase: () => Promise.reject(new Error('asked')), keychain: undefined };
 const root = mkdtempSync(join(tmpdir(), 'ringleaf-ids-'));

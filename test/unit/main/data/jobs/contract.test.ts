@@ -6,8 +6,11 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { UNDO_MS } from '../../../../../main/base/runtime/jobs.ts';
 import type { Job } from '../../../../../main/contract/index.ts';
+import { useInlineWorkers } from '../../../../members/use-inline-workers.ts';
 import { HeldDevice } from './held-device.ts';
 import { KEYS, type KindEntry, KINDS, type Place } from './kinds.ts';
+
+await useInlineWorkers();
 
 const HOUR_MS = 3_600_000;
 const LATER = '{"n":"later"}';

@@ -10,8 +10,11 @@ import { test, type TestContext } from 'node:test';
 import type { Job } from '../../../../../main/contract/index.ts';
 import { soon } from '../../../../cluster/harness/member-harness.ts';
 import { Device } from '../../exchange/other-teams/device.ts';
+import { useInlineWorkers } from '../../../../members/use-inline-workers.ts';
 import { HeldDevice } from './held-device.ts';
 import { KEYS, KINDS } from './kinds.ts';
+
+await useInlineWorkers();
 
 const bucket = 'b';
 

@@ -7,6 +7,9 @@ import { test } from 'node:test';
 import { Device } from '../../exchange/other-teams/device.ts';
 import { realParts } from '../../../../../main/server/member/parts.ts';
 import type { Store } from '../../../../../p2p/index.ts';
+import { useInlineWorkers } from '../../../../members/use-inline-workers.ts';
+
+await useInlineWorkers();
 
 type Saved = Record<'first' | 'other' | 'rows', Record<string, string>>;
 

@@ -17,6 +17,9 @@ import { testScope, VirtualClock } from '../../../../virtual-time.ts';
 import { folderWith } from '../../exchange/imports/folders.ts';
 import { Device } from '../../exchange/other-teams/device.ts';
 import { openKeys } from '../../../../../main/base/engine/keys.ts';
+import { useInlineWorkers } from '../../../../members/use-inline-workers.ts';
+
+await useInlineWorkers();
 
 const bucket = 'b';
 

@@ -13,6 +13,9 @@ import { parseStartOptions } from '../../../../../main/base/device/options.ts';
 import { startMember, type Member } from '../../../../../main/server/member/member.ts';
 import { ask, removeDir, socketOf, temporaryDir, type Answer } from '../../../../cluster/harness/member-harness.ts';
 import { collectorAt } from '../../data/files/collector-at.ts';
+import { useInlineWorkers } from '../../../../members/use-inline-workers.ts';
+
+await useInlineWorkers();
 
 const HOUR_MS = 3_600_000;
 const KEY = '/v1/buckets/films/keys/lift.mkv';

@@ -10,6 +10,9 @@ import { MOVES_BUCKET } from '../../../../../p2p/index.ts';
 import { soon } from '../../../../cluster/harness/member-harness.ts';
 import { backupOf, movingTeam, nameOf } from '../../data/moves/moving-team.ts';
 import { openKeys } from '../../../../../main/base/engine/keys.ts';
+import { useInlineWorkers } from '../../../../members/use-inline-workers.ts';
+
+await useInlineWorkers();
 
 const team = await movingTeam();
 const { member, engine } = team;

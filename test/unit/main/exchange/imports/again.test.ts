@@ -7,8 +7,11 @@ import { Ids } from '../../../../../main/data/ids/ids.ts';
 import { RANDOM_LETTERS, spellRecordId } from '../../../../../main/shared/record-id.ts';
 import { IDS_BUCKET } from '../../../../../p2p/index.ts';
 import { INTERNAL_BUCKETS } from '../../../../../main/base/formats/internal-buckets.ts';
+import { useInlineWorkers } from '../../../../members/use-inline-workers.ts';
 import { folderWith } from './folders.ts';
 import { at, numbers, setUp } from './set-up.ts';
+
+await useInlineWorkers();
 
 /** A team whose key `a.md` has the siblings `old` and `new`, and the export of its bucket. */
 async function withExportedConflict(t: TestContext) {

@@ -4,9 +4,12 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { useInlineWorkers } from '../../../../members/use-inline-workers.ts';
 import { zipOf } from './archives.ts';
 import { folderWith } from './folders.ts';
 import { at, setUp } from './set-up.ts';
+
+await useInlineWorkers();
 
 test('a zip is read in its code page, and finds the keys that code page 437 gave', async (t) => {
   const { start, puts } = await setUp(t);

@@ -1,8 +1,11 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { useInlineWorkers } from '../../../../members/use-inline-workers.ts';
 import { folderWith } from './folders.ts';
 import { setUp } from './set-up.ts';
+
+await useInlineWorkers();
 
 const ENEX =
   '<?xml version="1.0" encoding="UTF-8"?><en-export><note><title>Grüße</title><content><![CDATA[<en-note>Köln</en-note>]]></content></note></en-export>';

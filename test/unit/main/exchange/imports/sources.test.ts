@@ -11,10 +11,13 @@ import { Scratch } from '../../../../../main/exchange/imports/scratch.ts';
 import { formatOfBytes } from '../../../../../main/exchange/imports/sources/recognize.ts';
 import { listSource } from '../../../../../main/exchange/imports/sources/source.ts';
 import { ZipNames } from '../../../../../main/exchange/imports/sources/zip-names.ts';
+import { useInlineWorkers } from '../../../../members/use-inline-workers.ts';
 import { tarOf, zipOf } from './archives.ts';
 import { folderWith } from './folders.ts';
 import { PLAIN_FILES } from '../../../../../main/base/runtime/data-files.ts';
 import { SKIP } from '../../../../systems.ts';
+
+await useInlineWorkers();
 
 async function read(t: TestContext, paths: readonly string[], dataDir = folderWith(t)) {
   const scratch = new Scratch(PLAIN_FILES, folderWith(t));

@@ -6,7 +6,10 @@ import { test, type TestContext } from 'node:test';
 import type { Params, TeamCopy } from '../../../../../main/contract/index.ts';
 import { decodeManifest } from '../../../../../main/base/formats/manifest.ts';
 import { soon } from '../../../../cluster/harness/member-harness.ts';
+import { useInlineWorkers } from '../../../../members/use-inline-workers.ts';
 import { Device } from './device.ts';
+
+await useInlineWorkers();
 
 type Call = ReturnType<Device['window']>;
 

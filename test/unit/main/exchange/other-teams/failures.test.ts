@@ -9,7 +9,10 @@ import { test } from 'node:test';
 import { decodeManifest } from '../../../../../main/base/formats/manifest.ts';
 import { soon } from '../../../../cluster/harness/member-harness.ts';
 import { run } from '../../cli/fake-member.ts';
+import { useInlineWorkers } from '../../../../members/use-inline-workers.ts';
 import { Device } from './device.ts';
+
+await useInlineWorkers();
 
 test('unreadable and newer journals are kept, and the status names them until they are deleted', async (t) => {
   const device = await Device.start(t);

@@ -5,7 +5,10 @@ import { test } from 'node:test';
 import { furtherOptions, parseStartOptions } from '../../../../../main/base/device/options.ts';
 import { chosenTeamDir } from '../../../../../main/base/device/team-list.ts';
 import { soon } from '../../../../cluster/harness/member-harness.ts';
+import { useInlineWorkers } from '../../../../members/use-inline-workers.ts';
 import { Device } from './device.ts';
+
+await useInlineWorkers();
 
 const NOTE = { bucket: 'notes', key: 'a.md', value: 'one', encoding: 'utf8', contentType: 'text/markdown' };
 const PASSPHRASE = 'correct horse battery';

@@ -14,6 +14,9 @@ import {
 } from '../../../../../main/exchange/sheets/index.ts';
 import { COLUMNS_BUCKET } from '../../../../../p2p/index.ts';
 import { loneMember, putRecord } from '../../data/columns/lone-member.ts';
+import { useInlineWorkers } from '../../../../members/use-inline-workers.ts';
+
+await useInlineWorkers();
 
 const member = await loneMember();
 

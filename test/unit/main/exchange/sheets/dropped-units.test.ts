@@ -5,7 +5,10 @@ import writeWorkbookFile from 'write-excel-file/node';
 import type { ColumnSpec } from '../../../../../main/contract/index.ts';
 import { changeSchema } from '../../../../../main/data/columns/schemas.ts';
 import { exportTable, importSheet, type SheetImport, writeTable } from '../../../../../main/exchange/sheets/index.ts';
+import { useInlineWorkers } from '../../../../members/use-inline-workers.ts';
 import { type Bucket, openBucket } from './bucket.ts';
+
+await useInlineWorkers();
 
 type Formatted = readonly [value: number, format: string];
 

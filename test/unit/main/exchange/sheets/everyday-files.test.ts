@@ -3,7 +3,10 @@ import assert from 'node:assert/strict';
 import { buffer } from 'node:stream/consumers';
 import { test } from 'node:test';
 import { exportTable, importSheet, writeTable, type SheetImport } from '../../../../../main/exchange/sheets/index.ts';
+import { useInlineWorkers } from '../../../../members/use-inline-workers.ts';
 import { type Bucket, openBucket } from './bucket.ts';
+
+await useInlineWorkers();
 
 const WINDOW = { readsAmounts: true };
 

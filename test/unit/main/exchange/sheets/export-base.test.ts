@@ -4,8 +4,11 @@ import { test } from 'node:test';
 import { BaseCipher } from '../../../../../main/exchange/sheets/changes/export-base.ts';
 import { exportTable, importSheet, writeTable } from '../../../../../main/exchange/sheets/index.ts';
 import { cellToText, type Cell } from '../../../../../main/shared/fields/cell.ts';
+import { useInlineWorkers } from '../../../../members/use-inline-workers.ts';
 import { changesAfterEdits, officeBucket } from './office-records.ts';
 import { type Bucket, openBucket } from './bucket.ts';
+
+await useInlineWorkers();
 
 const LONG = 'A remark that is too long to be kept whole.\nIt has two lines.';
 

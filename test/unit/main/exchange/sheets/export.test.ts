@@ -6,7 +6,10 @@ import { strFromU8, unzipSync } from 'fflate';
 import { exportTable, importSheet, withoutKeys, writeTable } from '../../../../../main/exchange/sheets/index.ts';
 import { CalendarDate } from '../../../../../main/shared/fields/cell.ts';
 import type { Rows } from '../../../../../main/exchange/sheets/sheet.ts';
+import { useInlineWorkers } from '../../../../members/use-inline-workers.ts';
 import { type Bucket, openBucket } from './bucket.ts';
+
+await useInlineWorkers();
 
 const OPTIONS = { bucket: 'b', contentType: 'text/csv', dryRun: false };
 

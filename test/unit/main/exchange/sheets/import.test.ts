@@ -8,7 +8,10 @@ import type { SheetReport } from '../../../../../main/contract/index.ts';
 import { importSheet, type SheetImport } from '../../../../../main/exchange/sheets/index.ts';
 import type { Command, Outcome } from '../../../../../p2p/index.ts';
 import { TIMEOUT } from '../../../../patience.ts';
+import { useInlineWorkers } from '../../../../members/use-inline-workers.ts';
 import { type Bucket, openBucket } from './bucket.ts';
+
+await useInlineWorkers();
 
 const INVENTORY =
   'Number;Name;Room;Bought;Price\n007;Microscope "Alpha";B12;02.03.2026;1.249,50\n012;Scales, large;B12;17.11.2025;89,00\n0130;Überspannungsschutz;C3;;12,90\n';

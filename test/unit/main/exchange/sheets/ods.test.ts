@@ -4,8 +4,11 @@ import { strToU8, zipSync } from 'fflate';
 import { cellToText } from '../../../../../main/shared/fields/cell.ts';
 import { importSheet } from '../../../../../main/exchange/sheets/index.ts';
 import { readWorkbook } from '../../../../../main/exchange/sheets/read-workbook.ts';
+import { useInlineWorkers } from '../../../../members/use-inline-workers.ts';
 import { openBucket } from './bucket.ts';
 import { preview } from './format-grid.ts';
+
+await useInlineWorkers();
 
 const cell = (attributes: string, content = ''): string =>
   `<table:table-cell ${attributes}>${content}</table:table-cell>`;

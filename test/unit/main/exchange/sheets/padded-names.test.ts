@@ -4,7 +4,10 @@ import { test } from 'node:test';
 import writeWorkbookFile from 'write-excel-file/node';
 import type { SheetReport } from '../../../../../main/contract/index.ts';
 import { importSheet, type SheetImport } from '../../../../../main/exchange/sheets/index.ts';
+import { useInlineWorkers } from '../../../../members/use-inline-workers.ts';
 import { type Bucket, openBucket } from './bucket.ts';
+
+await useInlineWorkers();
 
 /** String cells get no number format. */
 async function take(

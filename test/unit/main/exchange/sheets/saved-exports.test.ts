@@ -8,6 +8,9 @@ import { BASE_HEADING } from '../../../../../main/exchange/sheets/changes/export
 import { exportTable, importSheet, type SheetImport, writeTable } from '../../../../../main/exchange/sheets/index.ts';
 import { CalendarDate, type Cell } from '../../../../../main/shared/fields/cell.ts';
 import { loneMember, putRecord } from '../../data/columns/lone-member.ts';
+import { useInlineWorkers } from '../../../../members/use-inline-workers.ts';
+
+await useInlineWorkers();
 
 type Grid = readonly (readonly Cell[])[];
 

@@ -5,8 +5,11 @@ import { encode } from 'iconv-lite-v1/web';
 import writeWorkbookFile from 'write-excel-file/node';
 import { importSheet, type SheetImport } from '../../../../../main/exchange/sheets/index.ts';
 import { decimalMarkOf } from '../../../../../main/shared/fields/amounts.ts';
+import { useInlineWorkers } from '../../../../members/use-inline-workers.ts';
 import { type Bucket, openBucket } from './bucket.ts';
 import { workbookWith } from './formula-workbook.ts';
+
+await useInlineWorkers();
 
 const WINDOW = { titles: true, readsAmounts: true, withPhrases: true };
 const PROGRAM = { keepsText: false };

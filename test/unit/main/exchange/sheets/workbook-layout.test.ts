@@ -3,7 +3,10 @@ import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import { test } from 'node:test';
 import writeWorkbookFile from 'write-excel-file/node';
 import { importSheet } from '../../../../../main/exchange/sheets/index.ts';
+import { useInlineWorkers } from '../../../../members/use-inline-workers.ts';
 import { type Bucket, openBucket } from './bucket.ts';
+
+await useInlineWorkers();
 
 type Rows = readonly (readonly (string | number | null)[])[];
 

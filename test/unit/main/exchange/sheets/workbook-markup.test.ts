@@ -7,7 +7,10 @@ import { changeSchema } from '../../../../../main/data/columns/schemas.ts';
 import { importSheet, type SheetImport } from '../../../../../main/exchange/sheets/index.ts';
 import { readLayout } from '../../../../../main/exchange/sheets/layout.ts';
 import { readWorkbook } from '../../../../../main/exchange/sheets/read-workbook.ts';
+import { useInlineWorkers } from '../../../../members/use-inline-workers.ts';
 import { type Bucket, openBucket } from './bucket.ts';
+
+await useInlineWorkers();
 
 const [XLSX, ODS] = [fixture('xlsx'), fixture('ods')];
 const WINDOW = { titles: true, readsAmounts: true, keepsLater: true, findsRespelled: true };

@@ -10,6 +10,9 @@ import { transferCalls } from '../../../main/server/api/transfer-calls.ts';
 import { loneMember, putRecord } from '../../../main/data/columns/lone-member.ts';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import { loneDevice, replaceKey } from '../../../../members/engine-team.ts';
+import { useInlineWorkers } from '../../../../members/use-inline-workers.ts';
+
+await useInlineWorkers();
 
 const { SheetImport } = await import('../../../../../renderer/exchange/transfer/sheet-import.svelte.ts');
 const { FileExport } = await import('../../../../../renderer/exchange/transfer/file-export.svelte.ts');

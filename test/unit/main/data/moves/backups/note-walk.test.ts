@@ -18,6 +18,9 @@ import { CopySelection } from '../../../../../../main/exchange/other-teams/selec
 import { MOVES_BUCKET, type Command } from '../../../../../../p2p/index.ts';
 import { restoreBucket } from '../../history/restoring.ts';
 import { backupOf, movingTeam, nameOf } from '../moving-team.ts';
+import { useInlineWorkers } from '../../../../../members/use-inline-workers.ts';
+
+await useInlineWorkers();
 
 const team = await movingTeam();
 const SIGNAL = new AbortController().signal;

@@ -18,6 +18,9 @@ import { systemClock } from '../../../../../../main/base/runtime/clock.ts';
 import { startMember } from '../../../../../../main/server/member/member.ts';
 import { ask, removeDir, socketOf, temporaryDir } from '../../../../../cluster/harness/member-harness.ts';
 import { testScope } from '../../../../../virtual-time.ts';
+import { useInlineWorkers } from '../../../../../members/use-inline-workers.ts';
+
+await useInlineWorkers();
 
 const DAY_MS = 86_400_000;
 const CLI = join(import.meta.dirname, '../../../../../../main/cli/index.ts');

@@ -11,6 +11,9 @@ import { parseStartOptions } from '../../../../../../main/base/device/options.ts
 import type { ImportReport } from '../../../../../../main/contract/index.ts';
 import { startMember } from '../../../../../../main/server/member/member.ts';
 import { ask, removeDir, temporaryDir } from '../../../../../cluster/harness/member-harness.ts';
+import { useInlineWorkers } from '../../../../../members/use-inline-workers.ts';
+
+await useInlineWorkers();
 
 const CLI = join(import.meta.dirname, '../../../../../../main/cli/index.ts');
 const ARGS = ['--create-team', 'Orchard', '--partitions', '4', '--no-mdns', '--no-dht'];
