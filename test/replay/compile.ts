@@ -6,7 +6,7 @@ import { writeDeclarations } from '../../main/scripts/declarations.ts';
 import { removeDir, temporaryDir } from '../cluster/harness/member-harness.ts';
 import { PATIENCE_MS } from '../patience.ts';
 
-const PROGRAM = join(import.meta.dirname, '../fixtures/programs/use-0.10.mts.txt');
+const PROGRAM = join(import.meta.dirname, '../fixtures/programs/use-0.11.mts.txt');
 const COMPILER = join(import.meta.dirname, '../../node_modules/@typescript/native/bin/tsc');
 const ENTRIES = Object.entries({
   ringleaf: 'client/index',

@@ -1,4 +1,5 @@
 /** Plays a script against the members, command line and client of one release, and collects the normalized answers. */
+import assert from 'node:assert/strict';
 import { execFile, fork, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdir, readFile, realpath, writeFile } from 'node:fs/promises';
@@ -6,20 +7,16 @@ import { createServer, get, type IncomingMessage, type Server } from 'node:http'
 import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { PATIENCE_MS } from '../patience.ts';
-import {
-  removeDir,
-  socketOf,
-  startMember,
-  temporaryDir,
-  until,
-  type RunningMember,
-} from '../cluster/harness/member-harness.ts';
+import { removeDir, socketOf, temporaryDir, type ServingMember } from '../cluster/harness/member-harness.ts';
 import type { CommandRequest, CommandResult } from './command-host.ts';
 import { decode, normalize, SUMMARIES, type Json } from './normalize.ts';
+import { eventually } from './polling.ts';
 import { ClientProgram, RunningCommand, type ClientExports } from './programs.ts';
 import type { Script, Step } from './script.ts';
 
 export type Answers = Record<string, Json>;
+
+export type Start = (dataDir: string, machine: string, args: readonly string[]) => Promise<ServingMember>;
 
 const FIXTURES = join(import.meta.dirname, '../fixtures');
 /** These headers describe the connection, or are the same in every response. `all-headers` records them. */
@@ -88,8 +85,8 @@ export class Product {
   }
 }
 
-export async function play(product: Product, script: Script): Promise<Answers> {
-  const player = new Player(product, await realpath(await temporaryDir()));
+export async function play(product: Product, start: Start, script: Script): Promise<Answers> {
+  const player = new Player(product, start, await realpath(await temporaryDir()));
   const answers: Answers = {};
   try {
     for (const step of script.steps) {
@@ -114,8 +111,9 @@ interface Outcome {
 
 class Player {
   readonly #product: Product;
+  readonly #startMember: Start;
   readonly #dir: string;
-  readonly #members = new Map<string, RunningMember>();
+  readonly #members = new Map<string, ServingMember>();
   readonly #variables = new Map<string, string>();
   readonly #known = new Map<string, string>();
   readonly #commands: RunningCommand[] = [];
@@ -125,8 +123,9 @@ class Player {
   /** The output of the latest `watch` or `spawn`. */
   #events = { text: '' };
 
-  constructor(product: Product, dir: string) {
+  constructor(product: Product, start: Start, dir: string) {
     this.#product = product;
+    this.#startMember = start;
     this.#dir = dir;
     this.#variables.set('dir', dir).set('fixtures', FIXTURES);
     this.#known.set(dir, '<dir>').set(FIXTURES, '<fixtures>');
@@ -171,14 +170,14 @@ class Player {
       return this.#request(verb, words, modifiers.includes('all-headers'));
     };
     let outcome = await perform();
-    for (const pattern of given('until'))
-      await until(`the answer matches ${pattern}`, async () => {
-        if (new RegExp(pattern, 's').test(Buffer.from(outcome.bytes).toString())) return true;
+    for (const pattern of given('until')) {
+      const matches = (): boolean => new RegExp(pattern, 's').test(Buffer.from(outcome.bytes).toString());
+      if (matches()) continue;
+      await eventually(async () => {
         outcome = await perform();
-        return false;
-      }).catch((cause: unknown) => {
-        throw new Error(`the last answer was ${JSON.stringify(outcome.rest)}`, { cause });
+        assert.ok(matches(), `the answer does not match ${pattern}: ${JSON.stringify(outcome.rest)}`);
       });
+    }
     const { code, bytes } = outcome;
     const output = verb === 'ringleaf' ? 'stdout' : 'body';
     const rest = { ...outcome.rest, ...(modifiers.includes('json') && { [output]: decode(bytes, true) }) };
@@ -208,14 +207,14 @@ class Player {
     return Uint8Array.from({ length: Number(text) }, (_, at) => Math.imul(at, at + 7) >>> 11);
   }
 
-  get #member(): RunningMember {
+  get #member(): ServingMember {
     const member = this.#members.get(this.#current);
     if (member === undefined) throw new Error(`the script has not started "${this.#current}"`);
     return member;
   }
 
   async #start(name: string, args: readonly string[]): Promise<void> {
-    const member = await startMember(join(this.#dir, name), name, args, this.#product.launcher);
+    const member = await this.#startMember(join(this.#dir, name), name, args);
     this.#members.set(name, member);
     this.#variables
       .set(name, member.memberId)
@@ -243,7 +242,7 @@ class Player {
   async #now(name: string): Promise<void> {
     const time = Date.now() + 20;
     this.#variables.set(name, new Date(time).toISOString());
-    await until('the time has passed', () => Promise.resolve(Date.now() > time));
+    await eventually(async () => assert.ok(Date.now() > time));
   }
 
   async #watch(path: string): Promise<void> {

@@ -3,13 +3,16 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { startMember } from '../cluster/harness/member-harness.ts';
 import { provideRelease } from '../provide/release.ts';
 import { scriptDifferences } from './compare.ts';
 import type { Json } from './normalize.ts';
-import { play, Product } from './player.ts';
+import { play, Product, type Start } from './player.ts';
 import { answersPath, readAnswers, readScripts, RELEASE, type Script } from './script.ts';
 
 const WIDTH = 160;
+/** With more, a slow machine would record timeouts. */
+const SCRIPTS_AT_ONCE = 3;
 const scripts = readScripts();
 const given = process.argv.slice(2);
 const unknown = given.find((word) => !scripts.some(({ name }) => name === word));
@@ -18,12 +21,10 @@ if (unknown !== undefined) throw new Error(`there is no script "${unknown}"`);
 const root = await provideRelease(RELEASE);
 installDroppedPackages();
 const product = new Product(root);
+const start: Start = (dataDir, machine, args) => startMember(dataDir, machine, args, product.launcher);
 const wanted = scripts.filter(({ name }) => given.length === 0 || given.includes(name));
-for (const result of await Promise.allSettled(wanted.map(record))) {
-  if (result.status === 'fulfilled') continue;
-  console.error(result.reason);
-  process.exitCode = 1;
-}
+const queue = wanted.values();
+await Promise.all(Array.from({ length: SCRIPTS_AT_ONCE }, recordQueued));
 product.close();
 
 /** A release runs with this checkout's packages. Those that the checkout no longer has are installed beside its sources. */
@@ -44,16 +45,24 @@ function installDroppedPackages(): void {
     });
 }
 
+async function recordQueued(): Promise<void> {
+  for (const script of queue)
+    await record(script).catch((error: unknown) => {
+      console.error(error);
+      process.exitCode = 1;
+    });
+}
+
 /** Plays the script twice, to find random values that the script does not declare. */
 async function record(script: Script): Promise<void> {
-  const answers = await play(product, script);
+  const answers = await play(product, start, script);
   const path = answersPath(script.name);
   // An existing answer may have been edited on purpose.
   const existing = existsSync(path) ? readAnswers(script.name) : {};
   const merged = Object.fromEntries(Object.entries(answers).map(([step, answer]) => [step, existing[step] ?? answer]));
   await mkdir(dirname(path), { recursive: true });
   await writeFile(path, `${format(merged, '')}\n`);
-  for (const line of scriptDifferences(answers, await play(product, script))) {
+  for (const line of scriptDifferences(answers, await play(product, start, script))) {
     console.error(`not repeatable: ${script.name} › ${line}`);
     process.exitCode = 1;
   }

@@ -3,8 +3,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Json } from './normalize.ts';
 
-/** The commit of the recorded release, 0.10.0. */
-export const RELEASE = 'e0e8b487';
+/** The commit of the recorded release, 0.11.0. */
+export const RELEASE = '078ea04b';
 
 export interface Step {
   /** The line, with a number if the script repeats it. */

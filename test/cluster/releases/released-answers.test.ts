@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { after, describe, test } from 'node:test';
 import { scriptDifferences } from '../../replay/compare.ts';
 import { compileProgram } from '../../replay/compile.ts';
+import { startLocalMember } from '../../replay/local-start.ts';
 import { play, Product } from '../../replay/player.ts';
 import { readAnswers, readScripts } from '../../replay/script.ts';
 import { LAUNCHER } from '../harness/member-harness.ts';
@@ -21,7 +22,7 @@ describe('the answers of the latest release', { concurrency: 3 }, () => {
 
   for (const script of readScripts())
     test(`the script "${script.name}" gets its recorded answers`, async () => {
-      const found = scriptDifferences(readAnswers(script.name), await play(product, script));
+      const found = scriptDifferences(readAnswers(script.name), await play(product, startLocalMember, script));
       assert.ok(found.length === 0, ['Undo these changes, or see test/replay/README.md:', ...found].join('\n'));
     });
 });

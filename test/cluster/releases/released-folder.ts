@@ -1,19 +1,22 @@
 /** Unpacks and starts the data folders that releases wrote. Never regenerate a fixture; add one for a new release. */
 import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { TestContext } from 'node:test';
 import { keyOfWords } from '../../../main/base/formats/printed-words.ts';
 import { markAsOriginal } from '../../original-store.ts';
-import type { HostedMembers, ServedMember } from '../../replay/hosted-members.ts';
-import type { Surroundings } from '../../replay/member-host.ts';
+import { PATIENCE_MS } from '../../patience.ts';
+import { startLocalMember } from '../../replay/local-start.ts';
 import type { Json } from '../../replay/normalize.ts';
 import { untar } from '../../untar.ts';
 import { PASSPHRASE } from '../harness/encryption-steps.ts';
-import { LAUNCHER, removeDir, startMember, temporaryDir } from '../harness/member-harness.ts';
+import { LAUNCHER, removeDir, startMember, temporaryDir, type ServingMember } from '../harness/member-harness.ts';
 
 const FIXTURES = join(import.meta.dirname, '../../fixtures');
+const realNow = Date.now;
 
 /** A request, and the part of its answer that must stay. */
 export interface Exchange {
@@ -89,6 +92,8 @@ export interface Expected {
   readonly encryption?: { readonly passphrase: string; readonly words: string };
 }
 
+type Use = (member: ServingMember) => Promise<void>;
+
 export class ReleasedFolder {
   readonly expected: Expected;
   /** The name of the device that wrote the folder. Its keys begin with that name. */
@@ -96,12 +101,10 @@ export class ReleasedFolder {
   /** The unpacked archive. */
   readonly root: string;
   readonly dataDir: string;
-  readonly #host: HostedMembers | undefined;
   readonly #clockOffsetMs: number;
   #passphrase: string;
 
-  private constructor(expected: Expected, root: string, writtenAtMs: number, host: HostedMembers | undefined) {
-    this.#host = host;
+  private constructor(expected: Expected, root: string, writtenAtMs: number) {
     this.expected = expected;
     this.machine = expected.encryption === undefined ? 'depot' : 'vault';
     this.root = root;
@@ -111,16 +114,12 @@ export class ReleasedFolder {
     this.#passphrase = expected.encryption?.passphrase ?? PASSPHRASE;
   }
 
-  /**
-   * Unpacks `store-NAME.tar.gz` into a folder that is removed after the test.
-   * @param host Runs the folder's members. Without it, each start is a process of its own.
-   */
-  static async unpack(t: TestContext, name: string, host?: HostedMembers): Promise<ReleasedFolder> {
+  /** Unpacks `store-NAME.tar.gz` into a folder that is removed after the test. */
+  static async unpack(t: TestContext, name: string): Promise<ReleasedFolder> {
     const root = await temporaryDir();
     t.after(() => removeDir(root));
     const expected = JSON.parse(readFileSync(join(FIXTURES, `store-${name}.json`), 'utf8')) as Expected;
-    const writtenAtMs = await untar(join(FIXTURES, `store-${name}.tar.gz`), root);
-    const folder = new ReleasedFolder(expected, root, writtenAtMs, host);
+    const folder = new ReleasedFolder(expected, root, await untar(join(FIXTURES, `store-${name}.tar.gz`), root));
     const { backup, dated, job } = expected;
     const nowMs = folder.wallMs();
     for (const until of [dated?.until, job?.until]) assert.ok(until === undefined || nowMs < Date.parse(until), until);
@@ -136,17 +135,22 @@ export class ReleasedFolder {
 
   /** The time on the clock of the folder's member. */
   wallMs(): number {
-    return Date.now() + this.#clockOffsetMs;
+    return realNow() + this.#clockOffsetMs;
   }
 
-  /** Runs the folder's member until `use` has ended. */
-  run<T>(use: (member: ServedMember) => Promise<T>): Promise<T> {
-    return this.#run(this.dataDir, this.machine, [], use);
+  /** Runs the folder's member until `use` has ended. It runs in this process, unless it needs its own passphrase. */
+  run(use: Use): Promise<void> {
+    return this.#passphrase === PASSPHRASE ? this.#runLocal(this.dataDir, this.machine, [], use) : this.runProcess(use);
+  }
+
+  async runProcess(use: Use): Promise<void> {
+    const node = [process.execPath, ...this.#nodeOptions()];
+    await stopAfter(await startMember(this.dataDir, this.machine, [], LAUNCHER, node), use);
   }
 
   /** Runs the founder of a new team, with the folder's clock. */
-  runNewTeam(use: (member: ServedMember) => Promise<void>): Promise<void> {
-    return this.#run(join(this.root, 'new'), 'new', ['--create-team', 'New', '--partitions', '16'], use);
+  runNewTeam(use: Use): Promise<void> {
+    return this.#runLocal(join(this.root, 'new'), 'new', ['--create-team', 'New', '--partitions', '16'], use);
   }
 
   async markAsOriginal(): Promise<void> {
@@ -154,33 +158,29 @@ export class ReleasedFolder {
     await markAsOriginal(this.dataDir, encryption && (await keyOfWords(encryption.words)));
   }
 
-  /** Deletes the device key, and restores it under a new passphrase with the unlock words. */
-  async recover(): Promise<void> {
-    const words = this.expected.encryption?.words ?? assert.fail('the folder is not encrypted');
-    const host = this.#host ?? assert.fail('only a hosted member takes the unlock words');
+  /** Deletes the device key, and restores it under a new passphrase with `start --recover` and the unlock words. */
+  async recover(words: string | undefined): Promise<void> {
     await rm(join(this.dataDir, 'identity.key'));
-    this.#passphrase = 'a new passphrase';
-    const member = await host.start(this.dataDir, this.machine, [], { ...this.#surroundings(), words });
-    await member.stop();
+    this.#passphrase = PASSPHRASE;
+    const place = ['--data-dir', this.dataDir, '--machine', this.machine];
+    const local = ['--listen', '/ip4/127.0.0.1/tcp/0', '--phones', '127.0.0.1:0', '--no-mdns', '--no-dht'];
+    const args = [...this.#nodeOptions(), LAUNCHER, 'start', '--recover', ...place, ...local];
+    const child = spawn(process.execPath, args, { timeout: PATIENCE_MS, killSignal: 'SIGKILL' });
+    let output = '';
+    for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk) => (output += String(chunk)));
+    child.stdout.once('data', () => child.kill());
+    child.stdin.end(words);
+    await once(child, 'close');
+    assert.match(output, /"event":"ready"/);
   }
 
-  async #run<T>(
-    dataDir: string,
-    machine: string,
-    args: readonly string[],
-    use: (member: ServedMember) => Promise<T>,
-  ): Promise<T> {
-    const member = await (this.#host?.start(dataDir, machine, args, this.#surroundings()) ??
-      startMember(dataDir, machine, args, LAUNCHER, [process.execPath, ...this.#nodeOptions()]));
+  async #runLocal(dataDir: string, machine: string, args: readonly string[], use: Use): Promise<void> {
+    Date.now = () => this.wallMs();
     try {
-      return await use(member);
+      await stopAfter(await startLocalMember(dataDir, machine, args), use);
     } finally {
-      await member.stop();
+      Date.now = realNow;
     }
-  }
-
-  #surroundings(): Surroundings {
-    return { passphrase: this.#passphrase, clockOffsetMs: this.#clockOffsetMs };
   }
 
   /** Preloads a script that sets the member's passphrase and wall clock. */
@@ -190,6 +190,14 @@ export class ReleasedFolder {
       const { now } = Date;
       Date.now = () => now() + ${this.#clockOffsetMs};`;
     return ['--import', `data:text/javascript,${encodeURIComponent(script)}`];
+  }
+}
+
+async function stopAfter(member: ServingMember, use: Use): Promise<void> {
+  try {
+    await use(member);
+  } finally {
+    await member.stop();
   }
 }
 

@@ -4,15 +4,15 @@ import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, realpathSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, test, type TestContext } from 'node:test';
+import { test, type TestContext } from 'node:test';
 import { relocateMirror } from '../../relocate-mirror.ts';
 import { differences } from '../../replay/compare.ts';
-import { HostedMembers, type ServedMember } from '../../replay/hosted-members.ts';
 import type { Json } from '../../replay/normalize.ts';
 import { eventually } from '../../replay/polling.ts';
 import { run } from '../../unit/main/cli/fake-member.ts';
 import { partFilesOf } from '../../unit/storage/parts/part-samples.ts';
 import { protectKey, setEncryption } from '../harness/encryption-steps.ts';
+import type { ServingMember } from '../harness/member-harness.ts';
 import { ReleasedFolder, type Exchange, type Expected, type MirrorStep } from './released-folder.ts';
 
 /** The recorded exports leave out these buckets and the internal ones. Other answers cover their content. */
@@ -47,9 +47,6 @@ const RELEASES: readonly string[] = [
 /** The folders whose archive has a mirror. */
 const MIRRORED: readonly string[] = ['ef85be6e', 'e0e8b487', '078ea04b'];
 
-const host = new HostedMembers();
-after(() => host.close());
-
 const sha256 = (bytes: Uint8Array): string => createHash('sha256').update(bytes).digest('hex');
 
 for (const release of RELEASES) {
@@ -69,7 +66,7 @@ test('an encrypted folder of 0.5 opens without loss by its passphrase, and by it
 
 test('`ringleaf start` serves a copy of the latest release’s folder at its first start', async (t) => {
   const folder = await ReleasedFolder.unpack(t, RELEASES.at(-1)!);
-  await folder.run(async (member) => {
+  await folder.runProcess(async (member) => {
     await assertRecords(member, folder);
     await assertFeedOfCopy(member, folder.expected.feed ?? assert.fail('the fixture has no cursor'));
   });
@@ -77,7 +74,7 @@ test('`ringleaf start` serves a copy of the latest release’s folder at its fir
 
 for (const name of MIRRORED)
   test(`the mirror of the folder ${name} keeps its locks, dates and databases after an upgrade`, async (t) => {
-    const folder = await ReleasedFolder.unpack(t, name, host);
+    const folder = await ReleasedFolder.unpack(t, name);
     const { bucket, steps, ...mirror } = folder.expected.mirror ?? assert.fail('the fixture has no mirror');
     let dir = realpathSync.native(join(folder.root, mirror.dir));
     await folder.markAsOriginal();
@@ -110,7 +107,7 @@ async function opensWithoutLoss(
   name: string,
   starts: readonly ('upgrade' | 'open' | 'encrypt' | 'decrypt' | 'recover')[],
 ): Promise<void> {
-  const folder = await ReleasedFolder.unpack(t, name, host);
+  const folder = await ReleasedFolder.unpack(t, name);
   const { backup, dated, asks = [], job, feed, file, teams, mirror, encryption, ...others } = folder.expected;
   assert.deepEqual(Object.keys(others), ['export', 'history', 'base', 'context'], 'a section has no check');
   assert.equal(mirror !== undefined, MIRRORED.includes(name), 'the mirror has no check');
@@ -125,7 +122,7 @@ async function opensWithoutLoss(
   const memberIds = new Set<string>();
   for (const [start, step] of starts.entries()) {
     const isLast = start === starts.length - 1;
-    if (step === 'recover') await folder.recover();
+    if (step === 'recover') await folder.recover(encryption?.words);
     await folder.run(async (member) => {
       memberIds.add(member.memberId);
       if (feed !== undefined && !isCopy) await assertFeed(member, feed);
@@ -149,7 +146,7 @@ function restoresBackup(folder: ReleasedFolder, { file, asks }: NonNullable<Expe
   return folder.runNewTeam((member) => assertAnswers(member, [restore, ...asks]));
 }
 
-async function assertRecords(member: ServedMember, { expected, machine }: ReleasedFolder): Promise<void> {
+async function assertRecords(member: ServingMember, { expected, machine }: ReleasedFolder): Promise<void> {
   const recorded = JSON.stringify(expected.export);
   // Exports have origins since 0.4, and the names of authors since 0.11.
   const laterFields = ['record', 'authors'].filter((name) => !recorded.includes(`"${name}":`));
@@ -181,7 +178,7 @@ async function assertRecords(member: ServedMember, { expected, machine }: Releas
 }
 
 /** The status names each job and each file of settings that the member cannot read. */
-async function assertFilesAreReadable(member: ServedMember): Promise<void> {
+async function assertFilesAreReadable(member: ServingMember): Promise<void> {
   const { warnings } = (await member.ask('GET', '/v1/status')).json() as { warnings: string[] };
   assert.deepEqual(
     warnings.filter((warning) => warning.includes(member.dataDir)),
@@ -189,7 +186,7 @@ async function assertFilesAreReadable(member: ServedMember): Promise<void> {
   );
 }
 
-async function assertFile(member: ServedMember, file: NonNullable<Expected['file']>): Promise<void> {
+async function assertFile(member: ServingMember, file: NonNullable<Expected['file']>): Promise<void> {
   for (const [dot, hash] of Object.entries(file.sha256ByVersion)) {
     const path = `/v1/buckets/${file.bucket}/keys/${file.key}?version=${encodeURIComponent(dot)}`;
     assert.equal(sha256((await member.ask('GET', path)).bytes), hash);
@@ -198,7 +195,7 @@ async function assertFile(member: ServedMember, file: NonNullable<Expected['file
   await eventually(async () => assert.ok(partFilesOf(join(member.dataDir, 'store')).length >= 4));
 }
 
-async function assertFurtherTeam(member: ServedMember, { team, command, out }: NonNullable<Expected['teams']>) {
+async function assertFurtherTeam(member: ServingMember, { team, command, out }: NonNullable<Expected['teams']>) {
   for (const name of team)
     await eventually(async () => assert.equal((await run(member.dataDir, ...command, '--team', name)).out, out, name));
 }
@@ -223,12 +220,12 @@ function assertFiles(dir: string, { files = {}, sha256: hashes = {} }: MirrorSte
   for (const [name, hash] of Object.entries(hashes)) assert.equal(sha256(readFileSync(join(dir, name))), hash, name);
 }
 
-function assertFeed(member: ServedMember, { bucket, cursor, changes }: NonNullable<Expected['feed']>): Promise<void> {
+function assertFeed(member: ServingMember, { bucket, cursor, changes }: NonNullable<Expected['feed']>): Promise<void> {
   return assertAnswers(member, [changesAfter(bucket, cursor, 200, { changes, more: false })]);
 }
 
 /** An unpacked folder is a copy, which refuses the release's cursor and issues new ones. */
-async function assertFeedOfCopy(member: ServedMember, { bucket, cursor }: NonNullable<Expected['feed']>) {
+async function assertFeedOfCopy(member: ServingMember, { bucket, cursor }: NonNullable<Expected['feed']>) {
   const expired = changesAfter(bucket, cursor, 410, { code: 'CURSOR_EXPIRED' });
   await assertAnswers(member, [expired]);
   const now: string = (await member.ask('GET', `/v1/changes?bucket=${bucket}&since=now`)).json().cursor;
@@ -243,7 +240,7 @@ function changesAfter(bucket: string, cursor: string, status: number, answer: Js
   return { method: 'GET', path: `/v1/changes?bucket=${bucket}&since=${cursor}`, status, answer };
 }
 
-async function assertAnswers(member: ServedMember, exchanges: readonly Exchange[]): Promise<void> {
+async function assertAnswers(member: ServingMember, exchanges: readonly Exchange[]): Promise<void> {
   for (const { method, path, headers, json, body = JSON.stringify(json), ...expected } of exchanges) {
     const check = async (): Promise<void> => {
       const isBytes = expected.sha256 !== undefined;
