@@ -6,6 +6,7 @@ import { describe, mock, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { holdSharedTeam } from '../cluster/harness/shared-team.ts';
 import { TIMEOUT } from '../patience.ts';
+import { holdFixtures } from './fixtures.ts';
 import { END_OF_FILE, START_OF_FILE } from './groups.ts';
 
 /** Test helpers install these in place of a browser. */
@@ -19,7 +20,7 @@ const deadline = setTimeout(() => {
   process.exit(1);
 }, TIMEOUT.timeout);
 
-const releaseTeam = holdSharedTeam();
+const releases = [holdSharedTeam(), holdFixtures()];
 for (const file of process.argv.slice(2)) {
   void describe(file, async () => {
     // Node drops a suite without a selected child before the import has finished. This child is always selected.
@@ -41,5 +42,5 @@ for (const file of process.argv.slice(2)) {
   });
   await ended.promise;
 }
-await releaseTeam();
+await Promise.all(releases.map((release) => release()));
 deadline.unref();

@@ -12,8 +12,8 @@ export const GROUP_FILES_MAX = 64;
 const PROCESS_STATE = /\b(?:globalThis|registerHooks|process\.(?:chdir|on|once|memoryUsage))\b|process\.env\S* = /;
 
 /** These are the only files with real members that gain from sharing a process. */
-export function usesSharedTeam(file: string): boolean {
-  return readFileSync(file, 'utf8').includes('useSharedTeam(');
+export function usesSharedFixture(file: string): boolean {
+  return /\b(?:useSharedTeam|setStage|shareStage)\(/.test(readFileSync(file, 'utf8'));
 }
 
 /** Splits `files` into groups of neighbours. A file that needs its own process forms a group of one. */
@@ -23,7 +23,7 @@ export function groupFiles(files: readonly string[], filesMax = GROUP_FILES_MAX)
   const groups = files.filter(needsOwnProcess).map((file) => [file]);
   const bySide = new Map<string, string[]>();
   for (const file of files.filter((one) => !groups.some(([alone]) => alone === one))) {
-    const side = /^test\/(?:unit\/)?[^/]+/.exec(file)?.[0] ?? '';
+    const side = /^test\/(?:unit\/|e2e\/)?[^/]+/.exec(file)?.[0] ?? '';
     const group = bySide.get(side);
     if (group !== undefined && group.length < filesMax) group.push(file);
     else {

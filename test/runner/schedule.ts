@@ -1,6 +1,6 @@
 /** Distributes the selected files over processes, and runs these side by side. */
 import { lastTierOf } from './estimates.ts';
-import { GROUP_FILES_MAX, groupFiles, usesSharedTeam } from './groups.ts';
+import { GROUP_FILES_MAX, groupFiles, usesSharedFixture } from './groups.ts';
 import { needsOf } from './needs.ts';
 import { CONCURRENCY, type Folder, FOLDERS } from './plan.ts';
 import { runPool } from './pool.ts';
@@ -63,8 +63,8 @@ export function batchesOf(folder: Folder, selection: Selection, groupFilesMax = 
   // A `full` test gains little from a group, would delay its other files, and could exceed its deadline for one file.
   const canShare = (file: string): boolean =>
     lastTierOf(declarationsOf(file), partOf(file)) !== 'full' &&
-    needsOf(file, partOf(file)).length === 0 &&
-    (!folder.usesProcesses || usesSharedTeam(file));
+    needsOf(file, partOf(file)).every((need) => need === 'browser') &&
+    (!folder.usesProcesses || usesSharedFixture(file));
   const shared = files.filter(canShare);
   const alone = files.filter((file) => !shared.includes(file));
   // Files that compute form at least one group for each core.
@@ -102,9 +102,14 @@ async function runBatch(
     report.add({ name: first, folder: folder.name, files, result });
     return;
   }
-  const result = await runGroup(files, { ...options, partOf, lowPriority });
-  for (const [file, wallSeconds] of result.secondsByFile)
-    saveTiming(file, { wallSeconds, cpuSeconds: undefined }, result);
+  const needs = [...new Set(files.flatMap((file) => needsOf(file, partOf(file))))];
+  const result = await runGroup(files, { ...options, partOf, lowPriority, needs });
+  // The duration of a file that mostly waits overstates its cost, so it gets its share of the group's processor time.
+  const groupCpuSeconds = folder.usesProcesses === true ? result.cpuSeconds : undefined;
+  for (const [file, wallSeconds] of result.secondsByFile) {
+    const cpuSeconds = groupCpuSeconds && (groupCpuSeconds * wallSeconds) / result.wallSeconds;
+    saveTiming(file, { wallSeconds, cpuSeconds }, result);
+  }
   const broken = files.filter((file) => !result.secondsByFile.has(file));
   const group = `${first} and ${files.length - 1} more`;
   const name = broken.length === 0 ? group : `${broken.join(', ')}, in the group of ${group}`;

@@ -1,6 +1,6 @@
 /**
- * The shared fixture of a browser test file: the built UI, one Chromium and one team. Every member started through it
- * is stopped at the end, even if a test fails.
+ * The fixture of a browser test file: the built UI, one Chromium and one team. The files of a process share the
+ * Chromium, and can share the team. Every member started through it is stopped at the end, even if a test fails.
  */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
@@ -15,6 +15,7 @@ import {
 } from '../../cluster/harness/member-harness.ts';
 import { PATIENCE_MS, TIMEOUT } from '../../patience.ts';
 import { provideHeadlessChromium } from '../../provide/index.ts';
+import { type Fixture, holdFixtures, shareFixture } from '../../runner/fixtures.ts';
 import { goTo, openWindow, type OpenWindow } from './browser.ts';
 import { captureFailedTests, captureFailure } from './failures.ts';
 
@@ -35,6 +36,9 @@ export class Stage {
   readonly #started: RunningMember[] = [];
   #dir: string | undefined;
   #browser: Browser | undefined;
+  #release: (() => Promise<void>) | undefined;
+  /** Whether an earlier file has used the team. */
+  #isInherited = false;
 
   get dir(): string {
     return this.#dir ?? assert.fail('the stage is not initialized');
@@ -64,9 +68,10 @@ export class Stage {
 
   /** Opens a window, waits for it to start, and navigates to a route such as `#/keys/notes`. */
   async open(hash = '', of = this.member()): Promise<OpenWindow> {
-    const opened = await openWindow(this.browser, of);
+    // Without a route, the window opens the team's first folder, which may be another file's.
+    const opened = await openWindow(this.browser, of, this.#isInherited ? hash : '');
     await opened.page.getByTestId('nav-keys').waitFor();
-    if (hash !== '') await goTo(opened.page, hash);
+    if (!this.#isInherited && hash !== '') await goTo(opened.page, hash);
     return opened;
   }
 
@@ -78,26 +83,60 @@ export class Stage {
     return opened;
   }
 
-  async set(teamOf: number): Promise<void> {
+  async set(teamOf: number, isShared = false): Promise<void> {
+    this.#release = holdFixtures();
     // The runner has built already, and loading Vite to find that out costs half a second of CPU time.
     if (process.env['TEST_LAUNCHER'] === undefined) await (await import('../../../main/scripts/build.ts')).build();
     this.#dir = await temporaryDir();
-    const { executablePath, args } = await provideHeadlessChromium();
-    this.#browser = await chromium.launch({ executablePath, args: [...args], timeout: PATIENCE_MS });
-    if (teamOf > 0)
+    this.#browser = (await shareFixture('browser', launchBrowser)).browser;
+    if (isShared) {
+      const team = await shareFixture(`team of ${teamOf}`, () => startSharedTeam(teamOf));
+      this.#isInherited = team.isUsed;
+      team.isUsed = true;
+      this.members.push(...team.members);
+    } else if (teamOf > 0)
       this.members.push(...(await startTeam(this.dir, teamOf, TEAM_NAME, named)).map((member) => this.#keep(member)));
   }
 
   async clear(): Promise<void> {
-    await this.#browser?.close();
-    await Promise.all(this.#started.map((member) => member.kill()));
-    if (this.#dir !== undefined) await removeDir(this.#dir);
+    try {
+      await Promise.all(this.#browser?.contexts().map((context) => context.close()) ?? []);
+    } finally {
+      await Promise.all(this.#started.map((member) => member.kill()));
+      await this.#release?.();
+      if (this.#dir !== undefined) await removeDir(this.#dir);
+    }
   }
 
   #keep(member: RunningMember): RunningMember {
     this.#started.push(member);
     return member;
   }
+}
+
+async function launchBrowser(): Promise<Fixture & { readonly browser: Browser }> {
+  const { executablePath, args } = await provideHeadlessChromium();
+  const browser = await chromium.launch({ executablePath, args: [...args], timeout: PATIENCE_MS });
+  return { browser, isIntact: () => browser.isConnected(), close: () => browser.close() };
+}
+
+interface SharedTeam extends Fixture {
+  readonly members: readonly RunningMember[];
+  isUsed: boolean;
+}
+
+async function startSharedTeam(size: number): Promise<SharedTeam> {
+  const dir = await temporaryDir();
+  const members = await startTeam(dir, size, TEAM_NAME, named);
+  return {
+    members,
+    isUsed: false,
+    isIntact: () => members.every(({ child }) => child.exitCode === null && child.signalCode === null),
+    async close() {
+      await Promise.all(members.map((member) => member.kill()));
+      await removeDir(dir);
+    },
+  };
 }
 
 /** The member's author label, as windows display it. */
@@ -111,13 +150,26 @@ function named(index: number): readonly string[] {
 }
 
 /**
- * Registers hooks that set up the stage before the file's first test and clear it after the last.
+ * Registers hooks that set up the stage with a new team before the file's first test, and clear it after the last.
  * @param teamOf The team size, or 0 if the file starts its own members.
  */
 export function setStage(teamOf: number, prepare?: () => Promise<void>): Stage {
+  return registerStage(teamOf, false, prepare);
+}
+
+/**
+ * Like `setStage`, but the files of a process share one team of each size. Such a file writes to folders of its own,
+ * leaves no due reminder, and changes no device, person or access. Its tests must tolerate the other files' folders and
+ * conflicts.
+ */
+export function shareStage(teamOf: number, prepare?: () => Promise<void>): Stage {
+  return registerStage(teamOf, true, prepare);
+}
+
+function registerStage(teamOf: number, isShared: boolean, prepare?: () => Promise<void>): Stage {
   const stage = new Stage();
   before(async () => {
-    await stage.set(teamOf);
+    await stage.set(teamOf, isShared);
     try {
       await prepare?.();
     } catch (error) {

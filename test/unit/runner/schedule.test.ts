@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
+import { dirname } from 'node:path';
 import { test } from 'node:test';
 import { estimateSeconds } from '../../runner/estimates.ts';
+import { needsOf } from '../../runner/needs.ts';
 import { FOLDERS } from '../../runner/plan.ts';
 import { batchesOf } from '../../runner/schedule.ts';
 import { declarationsOf, findTests, selectShard, selectTier } from '../../runner/selection.ts';
@@ -39,4 +41,15 @@ test('shards have every file once, and take about equally long', () => {
     parts.reduce((sum, [file, part]) => sum + committedTiming(file, declarationsOf(file), part).wallSeconds, 0),
   );
   assert.ok(Math.max(...seconds) < 1.1 * Math.min(...seconds), seconds.join());
+});
+
+test('browser files share a process within their folder, unless they need another program', () => {
+  const e2e = FOLDERS.find(({ name }) => name === 'e2e')!;
+  const selection = selectTier(findTests(['e2e']), 'ci', []);
+  const groups = batchesOf(e2e, selection).flatMap(({ files }) => (files.length > 1 ? [files] : []));
+  assert.ok(groups.some((files) => files.includes('test/e2e/notes/notes.test.ts')));
+  for (const files of groups) {
+    assert.equal(new Set(files.map((file) => dirname(file))).size, 1, files.join());
+    for (const file of files) assert.deepEqual(needsOf(file, selection.parts.get(file)!), ['browser'], file);
+  }
 });
