@@ -1,4 +1,4 @@
-// @tier ci
+// @tier full
 // @needs browser
 /** Deletes a folder that is mirrored, and that has an image which a note elsewhere shows. Also replaces a mirror's store. */
 import assert from 'node:assert/strict';

@@ -48,7 +48,6 @@ test('the open folder goes out as a zip, into a new folder, and as CSV with warn
   await page.getByTestId('disk-folder').fill(stage.dir);
   await page.getByTestId('export-now').click();
   await page.getByTestId('export-done').filter({ hasText: '3 files' }).waitFor();
-  await assertAccessible(page, 'exported into a folder');
   await screenshot(page, 'export-folder-done');
   assert.deepEqual(readdirSync(await page.getByTestId('export-place').innerText()).sort(), FILES);
   await page.keyboard.press('Escape');

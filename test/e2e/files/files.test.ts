@@ -23,7 +23,6 @@ const PIXEL = Buffer.from(
 /** Padded beyond the value size limit. Decoders ignore bytes after the end of a PNG. */
 const PHOTO = Buffer.concat([PIXEL, Buffer.alloc(2_500_000, 7)]);
 
-// @tier ci
 test('a photo is added, shown and downloaded unchanged', TIMEOUT, async () => {
   const member = stage.member();
   await member.ask('PUT', '/v1/buckets/garden/keys/plan.md', {

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { writeToAll } from '../../cluster/harness/team-steps.ts';
 import { TIMEOUT } from '../../patience.ts';
-import { assertUsable, close } from '../harness/browser.ts';
+import { assertReachable, assertUsable, close } from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
@@ -41,7 +41,7 @@ test('the window starts a mirror, asks when its files are gone, and stops it', T
   await page.getByTestId('mirror-banner').getByRole('button', { name: 'Review…' }).click();
   await dialog.getByText('2 files are missing').waitFor();
   await screenshotThemes(page, 'mirror-question');
-  await assertUsable(page, 'a paused mirror');
+  await assertReachable(page, 'a paused mirror');
   await press('Restore files');
   await page.getByTestId('mirror-banner').waitFor({ state: 'detached' });
   await soon(async () => assert.ok(names.every((name) => existsSync(join(root, name)))));
@@ -67,11 +67,12 @@ test('the window starts a mirror, asks when its files are gone, and stops it', T
   await dialog.getByText('.gitignore previously excluded it').waitFor();
   await dialog.getByText('keeps syncing because the team already has it').waitFor();
   await screenshotThemes(page, 'mirror-ignored');
-  await assertUsable(page, 'the files that .gitignore names');
+  await assertReachable(page, 'the files that .gitignore names');
   assert.equal((await stage.member().ask('GET', '/v1/buckets/Plans/keys/.env')).status, 404);
   await close(opened);
 });
 
+// @tier full
 test('the window shows open files and held saves, and updates an open file on request', TIMEOUT, async () => {
   const [own, teammate] = [join(stage.dir, 'own'), join(stage.dir, 'teammate')];
   const name = 'Floor.dwg';

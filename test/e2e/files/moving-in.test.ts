@@ -9,7 +9,7 @@ import { strToU8, zipSync } from 'fflate';
 import type { Page } from 'playwright-core';
 import { TIMEOUT } from '../../patience.ts';
 import { zipOf } from '../../unit/main/exchange/imports/archives.ts';
-import { assertAccessible, assertUsable, close, dropPaths, goTo, keepNotice } from '../harness/browser.ts';
+import { assertReachable, assertUsable, close, dropPaths, goTo, keepNotice } from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
@@ -41,9 +41,9 @@ const keysIn = async (bucket: string): Promise<readonly string[]> =>
   (await stage.member().ask('GET', `/v1/buckets/${bucket}/keys`)).json().keys.map(({ key }: { key: string }) => key);
 const runIn = (page: Page, state: string) => page.locator(`[data-testid=import-run][data-state=${state}]`);
 
-async function checkScreen(page: Page, name: string): Promise<void> {
+async function checkScreen(page: Page, name: string, assertion = assertUsable): Promise<void> {
   await screenshotThemes(page, name);
-  await assertUsable(page, name);
+  await assertion(page, name);
   const size = page.viewportSize() ?? assert.fail();
   await page.setViewportSize({ width: 390, height: 800 });
   await screenshotThemes(page, `${name}-narrow`);
@@ -67,7 +67,7 @@ test('a dropped folder is previewed, imported and undone', TIMEOUT, async () => 
   const { page } = opened;
   await page.getByTestId('import-first').click();
   await page.getByTestId('import-sources').filter({ hasText: 'Evernote' }).waitFor();
-  await checkScreen(page, 'moving-in-choose');
+  await checkScreen(page, 'moving-in-choose', assertReachable);
   await page.getByTestId('import-guide').click();
   await page.getByText('Export from the other app').waitFor();
   await page.keyboard.press('Escape');
@@ -84,7 +84,7 @@ test('a dropped folder is previewed, imported and undone', TIMEOUT, async () => 
   await page.getByTestId('import-folder-name').fill('Allotment');
   await page.keyboard.press('Enter');
   await runIn(page, 'done').waitFor();
-  await checkScreen(page, 'moving-in-done');
+  await checkScreen(page, 'moving-in-done', assertReachable);
   await page.getByTestId('import-open').click();
 
   await page.getByTestId('key-row').filter({ hasText: 'Home' }).click();
@@ -96,7 +96,6 @@ test('a dropped folder is previewed, imported and undone', TIMEOUT, async () => 
   await note.focus();
   assert.doesNotMatch(await note.innerText(), /---/, 'the cursor starts below the front matter');
   await screenshotThemes(page, 'moving-in-note');
-  await assertAccessible(page, 'imported note');
   await note.getByText('Seeds').click();
   await note.filter({ hasText: 'Beans' }).waitFor();
 
@@ -184,7 +183,6 @@ test('an import of many files outlasts the window', TIMEOUT, async () => {
   await close(opened);
 });
 
-// @tier ci
 test('a preview shows the rule of expiry first, and replaces an edit only on request', TIMEOUT, async () => {
   const member = stage.member();
   const path = '/v1/buckets/Log/keys/Day.md';

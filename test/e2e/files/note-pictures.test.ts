@@ -10,10 +10,10 @@ import { TIMEOUT } from '../../patience.ts';
 import { pathOf } from '../harness/apart.ts';
 import { assertAccessible, close, goTo, runCommand } from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
-import { ALONE, setStage, writer } from '../harness/stage.ts';
+import { ALONE, shareStage, writer } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
-const stage = setStage(2);
+const stage = shareStage(2);
 
 const PIXEL = Buffer.from(
   'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==',
@@ -51,6 +51,7 @@ test('a small file is saved with its name and its stored bytes', TIMEOUT, async 
   await close(opened);
 });
 
+// @tier full
 test('images are not counted, go to the Trash with their notes, and return with them', TIMEOUT, async () => {
   for (const name of ['Gate', 'Roof', 'Old/Shed']) {
     await write('Yard', `${name}.png`, 'image/png', PIXEL);

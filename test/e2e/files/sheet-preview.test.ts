@@ -11,10 +11,10 @@ import { gridWorkbook } from '../../unit/main/exchange/sheets/format-grid.ts';
 import { workbookWith } from '../../unit/main/exchange/sheets/formula-workbook.ts';
 import { assertUsable, close, goTo } from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
-import { setStage } from '../harness/stage.ts';
+import { shareStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
-const stage = setStage(2);
+const stage = shareStage(2);
 
 const XLSX = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet';
 const pathOf = (key: string): string => `/v1/buckets/shop/keys/${key}`;
@@ -81,7 +81,6 @@ test('a workbook and a CSV file open as grids that can be copied', TIMEOUT, asyn
   await close(opened);
 });
 
-// @tier ci
 test('both members see and copy negative numbers with their sign', TIMEOUT, async () => {
   const rows = [
     ['[h]:mm', -15 / 1_440, '-0:15'],

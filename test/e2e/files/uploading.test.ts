@@ -9,11 +9,11 @@ import { TIMEOUT } from '../../patience.ts';
 import { assertAccessible, close, goTo, runCommand } from '../harness/browser.ts';
 import { LinkGate } from '../harness/link-gate.ts';
 import { soon } from '../harness/polling.ts';
-import { setStage } from '../harness/stage.ts';
+import { shareStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
 const KEYS = '/v1/buckets/garden/keys';
-const stage = setStage(2, async () => {
+const stage = shareStage(2, async () => {
   await stage.member().ask('PUT', `${KEYS}/Plan.md`, { headers: { 'content-type': 'text/markdown' }, body: 'Beds' });
 });
 

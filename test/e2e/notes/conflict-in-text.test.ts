@@ -8,10 +8,10 @@ import { TIMEOUT } from '../../patience.ts';
 import { siblingsOf, writeApart, type Version } from '../harness/apart.ts';
 import { assertAccessible, close } from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
-import { setStage, writer } from '../harness/stage.ts';
+import { shareStage, writer } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
-const stage = setStage(2);
+const stage = shareStage(2);
 const BASE = `# Open day
 
 We meet on Monday in the workshop.
@@ -42,19 +42,21 @@ const undisputed = (text: string): string =>
 const BENS = undisputed(BASE).replace('Monday', 'Friday').replace('| 40 |', '| 60 |');
 
 async function openConflict(key: string, versions: readonly Version[], base = BASE) {
-  await writeApart(stage.members, { bucket: 'desk', key, contentType: 'text/markdown', base, versions });
-  return stage.open(`#/keys/desk/${key}`);
+  await writeApart(stage.members, { bucket: 'events', key, contentType: 'text/markdown', base, versions });
+  return stage.open(`#/keys/events/${key}`);
 }
 
 function stored(key: string, ...expected: readonly Version[]): Promise<void> {
-  return soon(async () => assert.deepEqual(new Set(await siblingsOf(stage.member(), 'desk', key)), new Set(expected)));
+  return soon(async () =>
+    assert.deepEqual(new Set(await siblingsOf(stage.member(), 'events', key)), new Set(expected)),
+  );
 }
 
 const progress = (page: Page, words: string) => page.getByTestId('conflict-progress').getByText(words).waitFor();
 
 test('passages are chosen by mouse, and typing saves no suggestion', TIMEOUT, async () => {
   const anna = await openConflict('Plan', [BENS, annas(BASE)]);
-  const ben = await stage.open('#/keys/desk/Plan', stage.member(1));
+  const ben = await stage.open('#/keys/events/Plan', stage.member(1));
   const { page } = anna;
   const [text, popover] = [page.getByTestId('editor-text'), page.getByTestId('conflict-popover')];
   await progress(page, '2 conflicts to resolve · 3 suggestions');
@@ -144,6 +146,7 @@ test('passages are chosen by keyboard, and choices and the merge are undone', TI
   await close(anna);
 });
 
+// @tier full
 test('a suggestion is visible where formatting hides the text', TIMEOUT, async () => {
   const note = (day: string, ...words: string[]): string =>
     `${day}\n\nOne\n\n> [!${words[0]}] Bring your own cups\n\nTwo\n\n\`\`\`${words[1]} title="setup"\nx\n\`\`\`\n\nThree\n\n` +
@@ -158,6 +161,7 @@ test('a suggestion is visible where formatting hides the text', TIMEOUT, async (
   await close(anna);
 });
 
+// @tier full
 test('an edit against a deletion is asked about below the banner', TIMEOUT, async () => {
   const anna = await openConflict('Gone', [null, annas(BASE)]);
   const { page } = anna;

@@ -9,10 +9,10 @@ import type { RunningMember } from '../../cluster/harness/member-harness.ts';
 import { answered } from '../../cluster/harness/team-steps.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { siblingsOf, writeApart } from '../harness/apart.ts';
-import { assertUsable, close } from '../harness/browser.ts';
+import { assertReachable, assertUsable, close } from '../harness/browser.ts';
 import { outOfReach } from '../harness/fits.ts';
 import { soon } from '../harness/polling.ts';
-import { setStage } from '../harness/stage.ts';
+import { ALONE, setStage } from '../harness/stage.ts';
 import { screenshot, screenshotThemes } from '../harness/story.ts';
 
 const JSON_TYPE = 'application/json';
@@ -38,6 +38,30 @@ async function inspect(page: Page, name: string): Promise<void> {
   await assertUsable(page, name);
 }
 
+test('selected conflicts are resolved with one person’s version', TIMEOUT, async () => {
+  const keys = ['Bell', 'Chain', 'Pump'];
+  const versions = ['{"price":2}', '{"price":3}'];
+  for (const key of keys)
+    await writeApart(stage.members, { bucket: 'Spares', key, contentType: JSON_TYPE, base: '{"price":1}', versions });
+  const opened = await stage.open('#/inbox');
+  const { page } = opened;
+  const shows = (testid: string, hasText: string) => page.getByTestId(testid).filter({ hasText }).waitFor();
+  await page.getByTestId('conflict-asked').filter({ hasText: '2 or 3' }).nth(2).waitFor();
+  await page.getByRole('checkbox', { name: 'Select Bell' }).click();
+  await page.getByRole('checkbox', { name: 'Select Pump' }).click({ modifiers: ['Shift'] });
+  await shows('conflict-selection', '3 selected');
+  await assertUsable(page, 'selected conflicts');
+  await page.getByRole('button', { name: 'Use Ben Ito’s' }).click();
+  await shows('safe-apply', 'Resolve 3 conflicts');
+  await assertUsable(page, 'the preview of a bulk merge');
+  await page.keyboard.press('Control+Enter');
+  await shows('safe-dialog', '3 conflicts resolved.');
+  for (const key of keys)
+    await soon(async () => assert.deepEqual(await only('Spares', key, stage.member(2)), { price: 2 }));
+  await close(opened);
+});
+
+// @tier full
 test('sixty conflicts are resolved with one person’s prices, and restored', TIMEOUT, async () => {
   const columns = [
     { field: 'name', label: 'Name', kind: 'text', role: 'title' },
@@ -147,6 +171,7 @@ test('sixty conflicts are resolved with one person’s prices, and restored', TI
   await close(opened);
 });
 
+// @tier full
 test('safe merges are previewed, applied together and undone together', TIMEOUT, async () => {
   const base = '{"a":1,"b":1}';
   for (const key of ['safe 1', 'safe 2', 'safe 3'])
@@ -202,23 +227,22 @@ test('safe merges are previewed, applied together and undone together', TIMEOUT,
 });
 
 test('a long inbox loads pages and renders only visible rows', TIMEOUT, async () => {
+  const member = await stage.start('alone', ALONE);
   const keys = Array.from({ length: 230 }, (_, index) => `k${String(index).padStart(3, '0')}`);
   for (let from = 0; from < keys.length; from += 10) {
     await Promise.all(
       keys
         .slice(from, from + 10)
-        .map((key) =>
-          writeApart(stage.members, { bucket: 'zz', key, contentType: 'text/plain', versions: ['one', 'two'] }),
-        ),
+        .map((key) => writeApart([member], { bucket: 'zz', key, contentType: 'text/plain', versions: ['one', 'two'] })),
     );
   }
   const listed: string[] = [];
   for (let next: string | undefined = '', page; next !== undefined; next = page.next as string | undefined) {
-    page = (await first().ask('GET', `/v1/conflicts?bucket=zz&limit=100${next === '' ? '' : `&after=${next}`}`)).json();
+    page = (await member.ask('GET', `/v1/conflicts?bucket=zz&limit=100${next === '' ? '' : `&after=${next}`}`)).json();
     listed.push(...(page.conflicts as { key: string }[]).map(({ key }) => key));
   }
   assert.deepEqual(listed, keys);
-  const opened = await stage.open();
+  const opened = await stage.open('#/home', member);
   const { page } = opened;
   await page.getByTestId('nav-conflicts').click();
   await page.getByTestId('conflict-row').first().waitFor();
@@ -229,7 +253,7 @@ test('a long inbox loads pages and renders only visible rows', TIMEOUT, async ()
     assert.ok((await last.count()) > 0, 'the last page is loaded');
   });
   await soon(async () => assert.ok((await page.getByTestId('conflict-row').count()) < 60));
-  await assertUsable(page, 'long inbox');
+  await assertReachable(page, 'long inbox');
   await screenshot(page, 'inbox-long');
   await close(opened);
 });

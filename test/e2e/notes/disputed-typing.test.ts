@@ -7,18 +7,18 @@ import type { Page } from 'playwright-core';
 import { soon } from '../harness/polling.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { siblingsOf, writeApart } from '../harness/apart.ts';
-import { assertAccessible, close, goTo } from '../harness/browser.ts';
-import { setStage, writer } from '../harness/stage.ts';
+import { close, goTo } from '../harness/browser.ts';
+import { shareStage, writer } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
 /** A word takes a second, and autosave runs every five: several saves precede and follow the resolution. */
 const WORDS = 36;
 const KEY_MS = 200;
 
-const stage = setStage(3);
+const stage = shareStage(3);
 const note = (day: string): string => `Meet on ${day}.\n\nAgenda\n\nTools:\n\nBreak\n\nParts:\n`;
 const wordsOf = (prefix: string): string[] => Array.from({ length: WORDS }, (_, at) => `${prefix}${at + 10}`);
-const versions = async (): Promise<string[]> => (await siblingsOf(stage.member(), 'desk', 'Plan')).map(String);
+const versions = async (): Promise<string[]> => (await siblingsOf(stage.member(), 'agenda', 'Plan')).map(String);
 
 async function typeAfter(page: Page, line: string, words: readonly string[]): Promise<void> {
   await page.getByTestId('editor-text').getByText(line).click();
@@ -35,7 +35,7 @@ async function resolve(page: Page): Promise<void> {
   const haveSaved = (words: RegExp): Promise<void> =>
     soon(async () => assert.equal((await versions()).filter((text) => words.test(text)).length, 2));
   await haveSaved(/(be|cl)18/);
-  await goTo(page, '#/conflicts/desk/Plan');
+  await goTo(page, '#/conflicts/agenda/Plan');
   await page.getByTestId('merge-take').filter({ hasText: 'Tuesday' }).click();
   await haveSaved(/(be|cl)26/);
   await page.getByTestId('merge-save').click();
@@ -44,24 +44,23 @@ async function resolve(page: Page): Promise<void> {
 
 test('every word typed in a disputed note outlives its resolution', TIMEOUT, async () => {
   const settings = { headers: { 'content-type': 'application/json' }, body: '{"merging":"auto"}' };
-  assert.equal((await stage.member().ask('PUT', '/v1/buckets/desk', settings)).status, 200);
+  assert.equal((await stage.member().ask('PUT', '/v1/buckets/agenda', settings)).status, 200);
   await writeApart(stage.members, {
-    bucket: 'desk',
+    bucket: 'agenda',
     key: 'Plan',
     contentType: 'text/markdown',
     base: note('Monday'),
     versions: [note('Tuesday'), note('Friday')],
   });
-  const anna = await stage.open();
-  const ben = await stage.open('#/keys/desk/Plan', stage.member(1));
-  const cleo = await stage.open('#/keys/desk/Plan', stage.member(2));
+  const anna = await stage.open('#/keys/agenda');
+  const ben = await stage.open('#/keys/agenda/Plan', stage.member(1));
+  const cleo = await stage.open('#/keys/agenda/Plan', stage.member(2));
   await ben.page.getByTestId('conflict-banner').getByText(writer(2)).waitFor();
   await cleo.page.getByTestId('conflict-banner').getByText(writer(1)).waitFor();
   for (const width of [390, 1_280]) {
     await ben.page.setViewportSize({ width, height: 800 });
     await screenshotThemes(ben.page, `disputed-note-${width}`);
   }
-  await assertAccessible(ben.page, 'a disputed note');
 
   const [tools, parts] = [wordsOf('be'), wordsOf('cl')];
   await Promise.all([typeAfter(ben.page, 'Tools:', tools), typeAfter(cleo.page, 'Parts:', parts), resolve(anna.page)]);

@@ -42,7 +42,6 @@ async function keysIn(prefix: string): Promise<readonly string[]> {
   return (page.json() as KeyPage).keys.map(({ key }) => key);
 }
 
-// @tier ci
 test('a sentence typed apart follows a rename, and the old title stays usable', TIMEOUT, async () => {
   await write('Trip.md', 'Pack.\n');
   await stage.member(1).stop();

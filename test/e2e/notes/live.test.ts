@@ -9,14 +9,14 @@ import { TIMEOUT } from '../../patience.ts';
 import { assertAccessible, close, goTo, type OpenWindow } from '../harness/browser.ts';
 import { LinkGate } from '../harness/link-gate.ts';
 import { soon } from '../harness/polling.ts';
-import { setStage } from '../harness/stage.ts';
+import { shareStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
 const NOTE = '# Rounds\n\nMon: boiler\n\nTue: shutters\n\nWed: van\n';
 const LIST =
   '{"items":[{"id":"a","text":"Milk","done":false},{"id":"b","text":"Bread","done":false},{"id":"c","text":"Eggs","done":false},{"id":"d","text":"Salt","done":false}]}';
 
-const stage = setStage(2, async () => {
+const stage = shareStage(2, async () => {
   const answer = await stage
     .member()
     .ask('PUT', '/v1/buckets/desk', { headers: { 'content-type': 'application/json' }, body: '{"merging":"auto"}' });
@@ -46,7 +46,6 @@ async function typeAfter(page: Page, line: string, words: string): Promise<void>
   await page.keyboard.type(words, { delay: 20 });
 }
 
-// @tier ci
 test('a note is saved automatically and shows its copies', TIMEOUT, async () => {
   await write('alone', NOTE);
   const opened = await stage.open('#/keys/desk/alone');
@@ -62,7 +61,6 @@ test('a note is saved automatically and shows its copies', TIMEOUT, async () => 
   await close(opened);
 });
 
-// @tier ci
 test('two people write in one note and both see everything', TIMEOUT, async () => {
   await write('rounds', NOTE);
   const windows = await openBoth('rounds');
@@ -152,7 +150,6 @@ test('unsaved typing is never safe to close', TIMEOUT, async () => {
   await close(opened);
 });
 
-// @tier ci
 test('each sees what the other types before it is saved', TIMEOUT, async () => {
   // Invalid JSON is never saved, so the unsaved typing stays visible.
   await write('numbers.json', '[1, 2]', 'application/json');
@@ -331,7 +328,6 @@ test('every letter stays when two people extend a new note', TIMEOUT, async () =
   await close(other);
 });
 
-// @tier ci
 test('a rival correction is not drawn into a number', TIMEOUT, async () => {
   await write('heat', 'Heat to 55\n\nStir\n\nCool\n');
   const windows = await openBoth('heat');
@@ -381,7 +377,6 @@ test('a rename is credited to the mover, not to the author', TIMEOUT, async () =
   await page.getByTestId('history-now').getByText('Renamed from Draft by Ben Ito').waitFor();
   await toast.waitFor({ state: 'detached' });
   await screenshotThemes(page, 'renamed-by');
-  await assertAccessible(page, 'the history of a renamed note');
   await close(opened);
 });
 

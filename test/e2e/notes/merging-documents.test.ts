@@ -13,11 +13,11 @@ import { pdfWith, wordWith } from '../../unit/main/exchange/file-text/documents.
 import { pathOf, siblingsOf } from '../harness/apart.ts';
 import { assertAccessible, assertUsable, close, goTo } from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
-import { setStage } from '../harness/stage.ts';
+import { shareStage } from '../harness/stage.ts';
 import { screenshot, screenshotThemes } from '../harness/story.ts';
 
 const OFFICE = 'application/vnd.openxmlformats-officedocument';
-const stage = setStage(3);
+const stage = shareStage(3);
 
 type Body = string | Uint8Array;
 
@@ -62,7 +62,7 @@ async function priceTag(page: Page, price: number): Promise<Buffer> {
 
 // @tier ci
 test('two images are large cards, each with Keep and Download', TIMEOUT, async () => {
-  const opened = await stage.open();
+  const opened = await stage.open('#/keys/Lab');
   const { page } = opened;
   // The padding makes Ben's version a file that is stored in parts.
   const bens = Buffer.concat([await priceTag(page, 99), Buffer.alloc(1_200_000)]);

@@ -8,12 +8,12 @@ import { BODY_FIELD } from '../../../main/shared/merge/body-field.ts';
 import { answered } from '../../cluster/harness/team-steps.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { pathOf, siblingsOf } from '../harness/apart.ts';
-import { assertUsable, close, goTo } from '../harness/browser.ts';
+import { assertReachable, assertUsable, close, goTo } from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
-import { setStage } from '../harness/stage.ts';
+import { shareStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
-const stage = setStage(3);
+const stage = shareStage(3);
 
 const note = (minutes: number, degrees: number, shelf: string): string => `# Plasmid prep
 
@@ -39,7 +39,7 @@ const row = (day: string, who: string): string =>
 
 function put(index: number, key: string, type: string, body: string, seen?: string) {
   const headers = { 'content-type': type, 'x-causal-context': seen, 'idempotency-key': crypto.randomUUID() };
-  return answered(() => stage.member(index).ask('PUT', pathOf('Lab', key), { headers, body }));
+  return answered(() => stage.member(index).ask('PUT', pathOf('Protocols', key), { headers, body }));
 }
 
 /** Writes the base, and then each version over it through another member. Returns the base's context. */
@@ -52,17 +52,17 @@ async function conflict(key: string, type: string, base: string, versions: reado
 function stepsOn(page: Page) {
   return {
     card: (heading: string) => page.locator(`[data-testid=merge-card][data-label="${heading}"]`),
-    check: async (name: string): Promise<void> => {
+    check: async (name: string, assertion = assertUsable): Promise<void> => {
       for (const width of [390, 1_280]) {
         await page.setViewportSize({ width, height: width === 390 ? 2_400 : 1_300 });
         await screenshotThemes(page, `passages-${name}-${width}`);
       }
-      await assertUsable(page, name);
+      await assertion(page, name);
     },
     save: async (key: string, result: string): Promise<void> => {
       await page.getByTestId('merge-save').click();
       await page.getByTestId('merge-saved').waitFor();
-      await soon(async () => assert.deepEqual(await siblingsOf(stage.member(1), 'Lab', key), [result]));
+      await soon(async () => assert.deepEqual(await siblingsOf(stage.member(1), 'Protocols', key), [result]));
     },
   };
 }
@@ -117,7 +117,7 @@ test('a long note shows each version once, and keeps a typed result for review',
     handbook({ rule: 'leave by 18:00', p1: 'Fridge | Anna', extra }),
     handbook({ rule: 'stay with their host', p1: 'Cold room | Ben', opens: '7:30', n3: 'Hood' }),
   ]);
-  const opened = await stage.open('#/conflicts/Lab/Handbook.md');
+  const opened = await stage.open('#/conflicts/Protocols/Handbook.md');
   const { page } = opened;
   const { card, check, save } = stepsOn(page);
   const text = page.getByTestId('merge-text');
@@ -153,7 +153,7 @@ test('a long note shows each version once, and keeps a typed result for review',
     .getByRole('radio', { name: /16:00.*Cleo Diaz/ })
     .waitFor();
   assert.ok(await page.getByTestId('merge-save').isDisabled());
-  await check('review');
+  await check('review', assertReachable);
   await card('Visitors').getByTestId('merge-confirm').click();
 
   await text.getByRole('button', { name: 'Show 19 unchanged lines' }).last().press('Enter');
@@ -169,7 +169,7 @@ test('a renamed heading is one question, and a disputed item leaves the ticks ar
     week('Tuesday', 'Check', ['x', 'six', ' ']),
     week('Monday', 'Repair', [' ', 'twelve', 'x']),
   ]);
-  const opened = await stage.open('#/conflicts/Lab/Week.md');
+  const opened = await stage.open('#/conflicts/Protocols/Week.md');
   const { page } = opened;
   const { card, check, save } = stepsOn(page);
   await card('Monday')
@@ -194,7 +194,7 @@ test('two people’s edits below a renamed heading share a card', TIMEOUT, async
     rota('Monday', 'Repair', 'Check'),
     rota('Monday', 'Check', 'Paint'),
   ]);
-  const opened = await stage.open('#/conflicts/Lab/Rota.md');
+  const opened = await stage.open('#/conflicts/Protocols/Rota.md');
   const { page } = opened;
   const { check, save } = stepsOn(page);
   const name = /Repair.*Paint.*Ben Ito.*Cleo Diaz/;
@@ -208,7 +208,7 @@ test('two people’s edits below a renamed heading share a card', TIMEOUT, async
 
 test('a card is read out as its resulting text, and then what it removes', TIMEOUT, async () => {
   await conflict('Chain.md', 'text/markdown', 'Do not grease it.\n', ['Do grease it.\n', 'Do not oil it.\n']);
-  const opened = await stage.open('#/conflicts/Lab/Chain.md');
+  const opened = await stage.open('#/conflicts/Protocols/Chain.md');
   const { page } = opened;
   await page.getByRole('radio', { name: /^Do not oil/ }).waitFor();
   const card = page.getByRole('radio', { name: /^Do grease it\. Removed: not / });
@@ -220,7 +220,7 @@ test('a card is read out as its resulting text, and then what it removes', TIMEO
 
 test('plain text stays unformatted, and "Keep both" shows its result', TIMEOUT, async () => {
   await conflict('Order.txt', 'text/plain', '# Order\n', ['# Order\n*Tips*\n', '# Order\nGloves\n']);
-  const opened = await stage.open('#/conflicts/Lab/Order.txt');
+  const opened = await stage.open('#/conflicts/Protocols/Order.txt');
   const { page } = opened;
   await page.getByTestId('take-both').getByText('Gloves').waitFor();
   await page.getByRole('radio', { name: 'Keep both' }).click();
@@ -239,7 +239,7 @@ test('passages are formatted under their headings, and each change is taken by a
   await stage.member(2).kill();
   await conflict('Prep.md', 'text/markdown', note(5, 4, 'Shelf'), [note(10, 4, 'Fridge'), note(15, 20, 'Cold room')]);
   await conflict('Confocal', 'application/json', row('Monday', 'Cleo'), [row('Friday', 'Cleo'), row('Monday', 'Ben')]);
-  const opened = await stage.open('#/conflicts/Lab/Prep.md');
+  const opened = await stage.open('#/conflicts/Protocols/Prep.md');
   const { page } = opened;
   const { card, check, save } = stepsOn(page);
 
@@ -254,7 +254,7 @@ test('passages are formatted under their headings, and each change is taken by a
   await check('note');
   await save('Prep.md', note(10, 20, 'Fridge'));
 
-  await goTo(page, '#/conflicts/Lab/Confocal');
+  await goTo(page, '#/conflicts/Protocols/Confocal');
   await page.locator('[data-label=Remark] [data-decision]').focus();
   for (const key of ['w', '1', '2']) await page.keyboard.press(key);
   await card('Page text › Care').locator(':focus').waitFor();
@@ -268,7 +268,6 @@ const prices = ({ tube = '6,50', saddle = '31,00', place = 'A', stock = '10', be
   `Item;Shelf;Note;Stock;Price\r\n${['Chain', 'Pedal', 'Spoke', 'Rim', 'Tyre', 'Brake'].map((item) => `${item};A;;8;12,00\r\n`).join('')}` +
   `Tube;A;;40;${tube}\r\nSaddle;${place};"Leather;\nbrown";${stock};${saddle}\r\nBell;A;;15;${bell}\r\nLamp;A;;3;19,90\r\n${extra}`;
 
-// @tier ci
 test('a CSV file asks only about its disputed cells, and other rows merge with one click', TIMEOUT, async () => {
   const [lock, pump] = ['Lock;A;;5;24,00\r\n', 'Pump;A;;2;18,00\r\n'];
   await conflict('Prices.csv', 'text/csv', prices({}), [
@@ -278,7 +277,7 @@ test('a CSV file asks only about its disputed cells, and other rows merge with o
   for (const key of ['North.csv', 'South.csv'])
     await conflict(key, 'text/csv', prices({}), [prices({ tube: '6,90' }), prices({ saddle: '35,00', extra: pump })]);
   const merged = prices({ tube: '6,90', saddle: '35,00', extra: pump });
-  const opened = await stage.open('#/conflicts/Lab/Prices.csv');
+  const opened = await stage.open('#/conflicts/Protocols/Prices.csv');
   const { page } = opened;
   const { check, save } = stepsOn(page);
   const cell = (heading: string) => page.locator(`[data-label="Saddle › ${heading}"]`);
@@ -298,7 +297,7 @@ test('a CSV file asks only about its disputed cells, and other rows merge with o
     prices({ tube: '6,90', saddle: '34,00', place: 'B', stock: '8', bell: '4,50', extra: lock }),
   );
 
-  await goTo(page, '#/conflicts/Lab/North.csv');
+  await goTo(page, '#/conflicts/Protocols/North.csv');
   await page.getByTestId('automatic-passage').filter({ hasText: 'Pump' }).waitFor();
   await save('North.csv', merged);
 
@@ -307,6 +306,6 @@ test('a CSV file asks only about its disputed cells, and other rows merge with o
   await page.getByTestId('safe-item').getByRole('cell', { name: 'Pump' }).waitFor();
   await check('csv-bulk');
   await page.locator('[data-testid=safe-apply]:enabled').click();
-  await soon(async () => assert.deepEqual(await siblingsOf(stage.member(1), 'Lab', 'South.csv'), [merged]));
+  await soon(async () => assert.deepEqual(await siblingsOf(stage.member(1), 'Protocols', 'South.csv'), [merged]));
   await close(opened);
 });

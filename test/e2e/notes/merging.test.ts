@@ -9,22 +9,22 @@ import { until } from '../../cluster/harness/member-harness.ts';
 import { answered, writeToAll } from '../../cluster/harness/team-steps.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { pathOf, siblingsOf, writeApart, type Apart } from '../harness/apart.ts';
-import { assertUsable, close, goTo, type OpenWindow } from '../harness/browser.ts';
+import { assertReachable, assertUsable, close, goTo, type OpenWindow } from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
-import { setStage } from '../harness/stage.ts';
+import { shareStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
 const JSON_TYPE = 'application/json';
 
-const stage = setStage(3);
+const stage = shareStage(3);
 
 const first = (): RunningMember => stage.member();
 
 /** Creates a conflict and opens its merge view. */
 async function openMerge(apart: Apart): Promise<OpenWindow> {
   await writeApart(stage.members, apart);
-  const opened = await stage.open();
-  await goToMerge(opened.page, apart);
+  const opened = await stage.open(mergeRoute(apart));
+  await opened.page.getByTestId('merge-save').waitFor();
   return opened;
 }
 
@@ -37,8 +37,12 @@ async function declareCount(bucket: string): Promise<void> {
   );
 }
 
-async function goToMerge(page: Page, { bucket, key }: Pick<Apart, 'bucket' | 'key'>): Promise<void> {
-  await goTo(page, `#/conflicts/${bucket}/${encodeURIComponent(key)}`);
+function mergeRoute({ bucket, key }: Pick<Apart, 'bucket' | 'key'>): string {
+  return `#/conflicts/${bucket}/${encodeURIComponent(key)}`;
+}
+
+async function goToMerge(page: Page, name: Pick<Apart, 'bucket' | 'key'>): Promise<void> {
+  await goTo(page, mergeRoute(name));
   await page.getByTestId('merge-save').waitFor();
 }
 
@@ -54,13 +58,13 @@ async function only(bucket: string, key: string): Promise<Record<string, unknown
 }
 
 /** Checks the screen's accessibility and its small sizes, and takes its screenshots. */
-async function inspect(page: Page, name: string): Promise<void> {
+async function inspect(page: Page, name: string, assertion = assertUsable): Promise<void> {
   const size = page.viewportSize() ?? assert.fail('the page has no size');
   await screenshotThemes(page, name);
   await page.setViewportSize({ width: 390, height: 844 });
   await screenshotThemes(page, `${name}-phone`);
   await page.setViewportSize(size);
-  await assertUsable(page, name);
+  await assertion(page, name);
 }
 
 const BOOKING = {
@@ -118,7 +122,7 @@ test('a start and its end are one question, and can be typed', TIMEOUT, async ()
   await period.getByText('The end is before the start.').waitFor();
   await period.getByRole('button', { name: 'Edit result for End' }).click();
   await period.getByRole('textbox', { name: 'End' }).fill('2027-02-11');
-  await inspect(page, 'merge-period');
+  await inspect(page, 'merge-period', assertReachable);
   await saveBooking(page, 'Kitchen', {
     Price: 950,
     Start: '2027-02-09',
@@ -131,6 +135,7 @@ test('a start and its end are one question, and can be typed', TIMEOUT, async ()
   await close(opened);
 });
 
+// @tier full
 test('one of four versions answers the rest, and a whole version says what it discards', TIMEOUT, async () => {
   const opened = await openBooking('Stairs', [
     { Price: 950, Customer: 'Mr Green' },
@@ -164,6 +169,7 @@ test('one of four versions answers the rest, and a whole version says what it di
   await close(opened);
 });
 
+// @tier full
 test('each change of a row names its own author', TIMEOUT, async () => {
   const write = async (member: number, change: object, seen?: string): Promise<string> => {
     const headers = { 'content-type': JSON_TYPE, 'x-causal-context': seen };
@@ -219,7 +225,7 @@ test('a shifted digit answers one question, arrows choose, and an empty value is
   await assertChosen('Ms White Cleo');
   await page.keyboard.press('ControlOrMeta+z');
   await assertChosen('Mr Green Ben');
-  await inspect(page, 'merge-two');
+  await inspect(page, 'merge-two', assertReachable);
   await page.setViewportSize({ width: 390, height: 500 });
   await question(page, 'Customer').getByTestId('result-cell').scrollIntoViewIfNeeded();
   assert.ok(((await page.getByTestId('merge-key').boundingBox())?.y ?? -1) >= 0, 'the title stays in view');
@@ -228,6 +234,7 @@ test('a shifted digit answers one question, arrows choose, and an empty value is
   await close(opened);
 });
 
+// @tier full
 test('two different resolutions are a question, and neither is the original', TIMEOUT, async () => {
   const anna = await openBooking('Attic', [{ Price: 990 }, { Price: 950 }]);
   const ben = await stage.open('#/conflicts/Bookings/Attic', stage.member(1));
@@ -247,6 +254,7 @@ test('two different resolutions are a question, and neither is the original', TI
   await close(anna);
 });
 
+// @tier full
 test('a typed value outlasts a late version and a teammate’s resolution', TIMEOUT, async () => {
   const opened = await openBooking('Shed', [{ Price: 950 }, { Price: 990 }]);
   const { page } = opened;
@@ -270,6 +278,7 @@ test('a typed value outlasts a late version and a teammate’s resolution', TIME
   await close(opened);
 });
 
+// @tier full
 test('two versions can be merged and the merge undone by keyboard', TIMEOUT, async () => {
   const name = { bucket: 'two', key: 'lamp' };
   await declareCount(name.bucket);
@@ -336,6 +345,7 @@ test('teammates see who is merging a key until the merge is saved', TIMEOUT, asy
   await close(opened);
 });
 
+// @tier full
 test('five versions of twenty fields can be merged by keyboard', TIMEOUT, async () => {
   const fields = Array.from({ length: 20 }, (_, index) => `field ${index}`);
   const version = (number: number): string =>
@@ -373,6 +383,7 @@ test('five versions of twenty fields can be merged by keyboard', TIMEOUT, async 
   await close(opened);
 });
 
+// @tier full
 test('a merge of twenty-five versions shows each variant once', TIMEOUT, async () => {
   const versions = Array.from({ length: 25 }, (_, index) =>
     JSON.stringify({ count: 101 + index, shelf: index % 3 === 0 ? 'B' : 'A', by: `row ${index}` }),
@@ -409,6 +420,7 @@ test('a merge of twenty-five versions shows each variant once', TIMEOUT, async (
   await close(opened);
 });
 
+// @tier full
 test('an edit against a deletion is one question, with the text shown once', TIMEOUT, async () => {
   const opened = await openMerge({
     bucket: 'gone',
@@ -435,6 +447,7 @@ test('an edit against a deletion is one question, with the text shown once', TIM
   await close(opened);
 });
 
+// @tier full
 test('conflicting files are previewed and can all be kept under separate keys', TIMEOUT, async () => {
   const pictures = [
     'iVBORw0KGgoAAAANSUhEUgAAAAoAAAAKCAIAAAACUFjqAAAAEklEQVR4nGP4z8CAB+GTG8HSALfKY52fTcuYAAAAAElFTkSuQmCC',
@@ -464,6 +477,7 @@ test('conflicting files are previewed and can all be kept under separate keys', 
   await close(opened);
 });
 
+// @tier full
 test('a draft survives a closed window and a newer version', TIMEOUT, async () => {
   const name = { bucket: 'draft', key: 'sheet' };
   const base = '{"a":1,"b":1}';

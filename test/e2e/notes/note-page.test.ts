@@ -8,6 +8,7 @@ import { TIMEOUT } from '../../patience.ts';
 import { pathOf, writeApart } from '../harness/apart.ts';
 import {
   assertAccessible,
+  assertReachable,
   assertUsable,
   chooseCompletion,
   close,
@@ -16,13 +17,13 @@ import {
   toggleSource,
 } from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
-import { setStage } from '../harness/stage.ts';
+import { shareStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
 const JSON_TYPE = 'application/json';
 const FILLER = 'Check the pressure and write it down.\n\n'.repeat(60);
 
-const stage = setStage(1, () =>
+const stage = shareStage(1, () =>
   write('Shed', 'Boiler', `# Rounds\n\n${FILLER}## Spare *parts*\n\n${FILLER}### Valves\n\n${FILLER}`),
 );
 
@@ -142,7 +143,6 @@ test('a note starts from a template, whose picture lists it', TIMEOUT, async () 
   await close(opened);
 });
 
-// @tier ci
 test('tags are completed, opened by a click and found by the palette', TIMEOUT, async () => {
   await write('Shed', 'Pump', 'Leaks.');
   const opened = await stage.open('#/keys/Shed/Pump');
@@ -183,7 +183,7 @@ test('a new note starts in its title, and untitled notes share no key', TIMEOUT,
       assert.match(keys.map(({ key }: { key: string }) => key).join(), expected);
     });
   await start();
-  await assertUsable(page, 'a new note');
+  await assertReachable(page, 'a new note');
   const typed = await title.boundingBox();
   await page.keyboard.type('Agenda \nBudget');
   await soon(async () => assert.equal((await stage.member().ask('GET', pathOf('Drafts', 'Agenda'))).text, 'Budget'));

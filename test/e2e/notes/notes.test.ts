@@ -127,6 +127,7 @@ test('pasted rich text becomes Markdown; plain text and copied lines stay unchan
   await close(opened);
 });
 
+// @tier full
 test('pasted text keeps its signs in text, code, cells and a row’s body', TIMEOUT, async () => {
   const signs = String.raw`8*2.5, 8*0.5 \\nas\_raw **b**`;
   const typed = String.raw`8\*2.5, 8*0.5 \\\nas\\_raw **b**`;

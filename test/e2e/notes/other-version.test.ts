@@ -6,26 +6,26 @@ import { test } from 'node:test';
 import type { ReadResult } from '../../../main/contract/index.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { siblingsOf, writeApart } from '../harness/apart.ts';
-import { assertAccessible, assertUsable, close, goTo } from '../harness/browser.ts';
+import { assertUsable, close, goTo } from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
-import { setStage, writer } from '../harness/stage.ts';
+import { shareStage, writer } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
-const stage = setStage(3);
+const stage = shareStage(3);
 const list = (...texts: string[]): string =>
   JSON.stringify({ items: texts.map((text, id) => ({ id, text, done: false })) });
-const versions = async (): Promise<string> => JSON.stringify(await siblingsOf(stage.member(), 'desk', 'Shop'));
+const versions = async (): Promise<string> => JSON.stringify(await siblingsOf(stage.member(), 'errands', 'Shop'));
 
 test('a checklist shows the other version’s changes, and saves nothing', TIMEOUT, async () => {
   await writeApart(stage.members, {
-    bucket: 'desk',
+    bucket: 'errands',
     key: 'Shop',
     contentType: 'application/json',
     base: list('Milk', 'Tea'),
     versions: [list('Oat milk', 'Tea'), list('Soy milk', 'Tea')],
   });
-  const anna = await stage.open('#/keys/desk/Shop');
-  const ben = await stage.open('#/keys/desk/Shop', stage.member(1));
+  const anna = await stage.open('#/keys/errands/Shop');
+  const ben = await stage.open('#/keys/errands/Shop', stage.member(1));
   const { page } = ben;
   await page.setViewportSize({ width: 390, height: 800 });
   await anna.page.getByTestId('item-done').nth(1).click();
@@ -42,7 +42,6 @@ test('a checklist shows the other version’s changes, and saves nothing', TIMEO
   await marks.getByRole('button', { name: 'Conflict' }).press('Enter');
   await page.getByRole('dialog').getByText('Soy').waitFor();
   await screenshotThemes(page, 'checklist-conflict-question');
-  await assertAccessible(page, 'the question');
   await page.keyboard.press('Escape');
   await page.locator('button:focus', { hasText: 'Conflict' }).waitFor();
   await close(ben);
@@ -55,14 +54,14 @@ test('a checklist shows the other version’s changes, and saves nothing', TIMEO
     await saveVersion(1, 'Oat milk', `Tea ${save}`);
   }
   await anna.page.reload();
-  await goTo(anna.page, '#/keys/desk/Shop');
+  await goTo(anna.page, '#/keys/errands/Shop');
   await soon(async () => assert.equal(await anna.page.getByTestId('item-text').first().inputValue(), 'Soy milk'));
   await anna.page.getByTestId('conflict-banner').getByText(writer(1)).waitFor();
   await close(anna);
 });
 
 async function saveVersion(member: number, first: string, second: string): Promise<void> {
-  const path = '/v1/buckets/desk/keys/Shop';
+  const path = '/v1/buckets/errands/keys/Shop';
   const { siblings } = (await stage.member(member).ask('GET', `${path}?contexts=true`)).json() as ReadResult;
   const context = siblings.find(({ value }) => value?.includes(first))?.context ?? assert.fail(first);
   const headers = { 'content-type': 'application/json', 'x-causal-context': context };

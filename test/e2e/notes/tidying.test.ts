@@ -8,10 +8,10 @@ import { writeToAll } from '../../cluster/harness/team-steps.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { assertAccessible, assertUsable, close, runCommand } from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
-import { setStage } from '../harness/stage.ts';
+import { shareStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
-const stage = setStage(1);
+const stage = shareStage(1);
 
 async function write(bucket: string, keys: readonly string[]): Promise<void> {
   for (const key of keys)

@@ -8,14 +8,14 @@ import { TIMEOUT } from '../../patience.ts';
 import { siblingsOf, writeApart, writeInTurn } from '../harness/apart.ts';
 import { assertAccessible, close, goTo } from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
-import { setStage } from '../harness/stage.ts';
+import { shareStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
-const stage = setStage(2);
-const NOTE = { bucket: 'desk', contentType: 'text/markdown' };
+const stage = shareStage(2);
+const NOTE = { bucket: 'invoices', contentType: 'text/markdown' };
 
 const stores = (index: number, key: string, text: string): Promise<void> =>
-  soon(async () => assert.deepEqual(await siblingsOf(stage.member(index), 'desk', key), [text]));
+  soon(async () => assert.deepEqual(await siblingsOf(stage.member(index), 'invoices', key), [text]));
 
 const shows = (page: Page, lines: readonly string[]): Promise<void> =>
   soon(async () =>
@@ -26,7 +26,7 @@ test('dates and sums are stored, shown, printed and found as they were entered',
   const [head, first] = ['See [the plan](secret.md)', '3. Mai Lieferung'];
   await writeInTurn(stage.members, { ...NOTE, key: 'Dates', versions: [`${head}\n\n${first}\n`] });
   await stores(0, 'Dates', `${head}\n\n${first}\n`);
-  const anna = await stage.open('#/keys/desk/Dates');
+  const anna = await stage.open('#/keys/invoices/Dates');
   await anna.page.getByTestId('editor-text').getByText('Lieferung').click();
   await anna.page.keyboard.press('Control+End');
   await anna.page.getByTestId('editor-text').evaluate((element) => {
@@ -44,7 +44,7 @@ test('dates and sums are stored, shown, printed and found as they were entered',
   await stores(1, 'Dates', `${start}8\\*2.5 = 4*5`);
   await close(anna);
 
-  const ben = await stage.open('', stage.member(1));
+  const ben = await stage.open('#/keys/invoices', stage.member(1));
   const { page } = ben;
   const line = '28. Mai Abnahme net 12€*3 + 5*2, 8*2.5 = 4*5';
   const hit = page.getByTestId('palette-item').filter({ hasText: line });
@@ -80,13 +80,14 @@ test('dates and sums are stored, shown, printed and found as they were entered',
   await close(ben);
 });
 
+// @tier full
 test('a sum that is written in a merge is kept', TIMEOUT, async () => {
   const [base, ...versions] = ['Boxes 2\\*3*4\n', 'Boxes 2\\*3*5\n', 'Boxes 2\\*3*6\n'];
   await writeApart(stage.members, { ...NOTE, key: 'Boxes', base, versions });
-  await soon(async () => assert.equal((await siblingsOf(stage.member(), 'desk', 'Boxes')).length, 2));
-  const anna = await stage.open();
+  await soon(async () => assert.equal((await siblingsOf(stage.member(), 'invoices', 'Boxes')).length, 2));
+  const anna = await stage.open('#/keys/invoices');
   const { page } = anna;
-  await goTo(page, '#/conflicts/desk/Boxes');
+  await goTo(page, '#/conflicts/invoices/Boxes');
   await page.getByTestId('merge-card').getByText('Boxes 2*3*5').waitFor();
   await page.getByTestId('result-cell').click();
   const field = page.getByTestId('result-edit');

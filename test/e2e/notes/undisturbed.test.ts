@@ -10,7 +10,7 @@ import { assertAccessible, goTo, type OpenWindow } from '../harness/browser.ts';
 import { LinkGate } from '../harness/link-gate.ts';
 import { cursorAfter, lineOf, numberedLines, scrollToLine, watchLine } from '../harness/note-lines.ts';
 import { soon } from '../harness/polling.ts';
-import { setStage } from '../harness/stage.ts';
+import { shareStage } from '../harness/stage.ts';
 
 const TABLE = 'Top\n\n| Task | Who |\n| --- | --- |\n| Van | Tom |\n| Bus | Eva |\n\nEnd\n';
 
@@ -20,9 +20,9 @@ let ben: Page;
 let gate: LinkGate;
 let notes = 0;
 
-const stage = setStage(2, async () => {
+const stage = shareStage(2, async () => {
   await write('Glue', 'See #workshop and #worn');
-  windows = await Promise.all(stage.members.map((member) => stage.open('', member)));
+  windows = await Promise.all(stage.members.map((member) => stage.open('#/keys/bench', member)));
   [anna, ben] = windows.map(({ page }) => page) as [Page, Page];
   gate = await LinkGate.before(ben);
   await ben.reload();
@@ -34,19 +34,19 @@ afterEach(() => {
 });
 
 async function write(key: string, text: string, contentType = 'text/markdown'): Promise<void> {
-  await writeInTurn(stage.members, { bucket: 'desk', key, contentType, versions: [text] });
+  await writeInTurn(stage.members, { bucket: 'bench', key, contentType, versions: [text] });
 }
 
 async function openBoth(text: string, contentType?: string): Promise<void> {
   const key = `Note${(notes += 1)}`;
   await write(key, text, contentType);
   for (const page of [anna, ben]) {
-    await goTo(page, `#/keys/desk/${key}`);
+    await goTo(page, `#/keys/bench/${key}`);
     await page.locator(`.cm-content[aria-label*=${key}]`).waitFor();
   }
 }
 
-const stored = async (): Promise<string> => (await siblingsOf(stage.member(), 'desk', `Note${notes}`)).join('<>');
+const stored = async (): Promise<string> => (await siblingsOf(stage.member(), 'bench', `Note${notes}`)).join('<>');
 const untilStored = (text: RegExp): Promise<void> => soon(async () => assert.match(await stored(), text));
 const cell = (page: Page, name: string): Locator => page.getByRole('textbox', { name });
 /** Excludes saved text that is drawn like typing, which has no author. */

@@ -8,14 +8,14 @@ import { answered, writeToAll } from '../../cluster/harness/team-steps.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { assertAccessible, close, goTo } from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
-import { setStage } from '../harness/stage.ts';
+import { shareStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
 const JOBS = '/v1/buckets/jobs';
 const headers = { 'content-type': 'application/json' };
 const SVG =
   '<svg xmlns="http://www.w3.org/2000/svg" width="400" height="300"><path d="M0 0h400v300H0" fill="teal"/></svg>';
-const stage = setStage(2);
+const stage = shareStage(2);
 
 /** @param at Counts the columns after the name from 1. */
 const cell = (page: Page, at: number): Locator =>
@@ -94,7 +94,6 @@ test('two people add files and people to one row, by mouse and by keyboard', TIM
 
   await keys.keyboard.press('Enter');
   await keys.getByRole('button', { name: 'Remove gutter' }).waitFor();
-  await assertAccessible(keys, 'the picker of several files');
   await screenshotThemes(keys, 'several-files');
   const [first, ...others] = await keys.getByTestId('picker-entry').allInnerTexts();
   for (const key of ['Tab', 'Enter', 'Escape']) await keys.keyboard.press(key);

@@ -72,6 +72,7 @@ async function openBesideGrid(key: string) {
   return opened;
 }
 
+// @tier full
 test('a field is edited on its page and in the grid without a pause', TIMEOUT, async () => {
   const opened = await openBesideGrid('Bench');
   const { page } = opened;
@@ -150,6 +151,7 @@ test('a paste into many rows includes the one in conflict, and is undone at once
   await close(opened);
 });
 
+// @tier full
 test('a page edits the undisputed fields, and the merge asks only about the price', TIMEOUT, async () => {
   const opened = await openBesideGrid('Table');
   const { page } = opened;

@@ -8,10 +8,10 @@ import { TIMEOUT } from '../../patience.ts';
 import { run } from '../../unit/main/cli/fake-member.ts';
 import { assertUsable, close, goTo } from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
-import { setStage } from '../harness/stage.ts';
+import { shareStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
-const stage = setStage(2);
+const stage = shareStage(2);
 
 test('an administrator sets a rule after a preview, and the Trash names the cause', TIMEOUT, async (t) => {
   const { dataDir } = stage.member();

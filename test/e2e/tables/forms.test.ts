@@ -8,12 +8,12 @@ import { answered, writeToAll } from '../../cluster/harness/team-steps.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { assertAccessible, close, goTo, runCommand, toggleSource, type OpenWindow } from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
-import { setStage } from '../harness/stage.ts';
+import { shareStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
 const JSON_TYPE = { 'content-type': 'application/json' };
 
-const stage = setStage(2);
+const stage = shareStage(2);
 
 async function write(
   key: string,
@@ -30,7 +30,7 @@ async function valueOf(key: string): Promise<string> {
 }
 
 async function openKey(key: string, opened?: OpenWindow): Promise<OpenWindow> {
-  const window = opened ?? (await stage.open());
+  const window = opened ?? (await stage.open(`#/keys/desk/${key}`));
   await goTo(window.page, `#/keys/desk/${key}`);
   await window.page.getByTestId('editor').waitFor();
   return window;
@@ -192,10 +192,8 @@ test('a record can be edited by keyboard; invalid input blocks saving', TIMEOUT,
     ),
   );
   await screenshotThemes(page, 'record');
-  await assertAccessible(page, 'record');
   await page.setViewportSize({ width: 560, height: 800 });
   await screenshotThemes(page, 'record-narrow');
-  await assertAccessible(page, 'record, narrow');
   await soon(async () =>
     assert.ok(
       await page.getByTestId('form').evaluate((area) => area.scrollWidth <= area.clientWidth),

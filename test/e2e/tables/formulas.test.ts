@@ -7,7 +7,7 @@ import type { ColumnSpec } from '../../../main/contract/index.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { assertUsable, close } from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
-import { setStage } from '../harness/stage.ts';
+import { shareStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
 async function put(path: string, body: object): Promise<void> {
@@ -17,10 +17,10 @@ async function put(path: string, body: object): Promise<void> {
   assert.ok(answer.status < 300, answer.text);
 }
 
-const stage = setStage(1, async () => {
-  await put('parts/keys/Bolt', { price: 19.99, stock: 3 });
-  await put('parts/keys/Nut', { price: 'ask', stock: 1 });
-  await put('parts/columns', {
+const stage = shareStage(1, async () => {
+  await put('hardware/keys/Bolt', { price: 19.99, stock: 3 });
+  await put('hardware/keys/Nut', { price: 'ask', stock: 1 });
+  await put('hardware/columns', {
     columns: [
       { field: 'price', label: 'Unit price', kind: 'money', currency: 'EUR' },
       { field: 'stock', label: 'In stock', kind: 'number' },
@@ -28,8 +28,9 @@ const stage = setStage(1, async () => {
   });
 });
 
+// @tier full
 test('a formula is written with the keyboard, previewed, and stored with fields', TIMEOUT, async () => {
-  const opened = await stage.open('#/keys/parts');
+  const opened = await stage.open('#/keys/hardware');
   const { page } = opened;
   const { keyboard } = page;
   const [input, result] = [page.getByTestId('formula-input'), page.getByTestId('formula-result')];
@@ -65,7 +66,7 @@ test('a formula is written with the keyboard, previewed, and stored with fields'
   await page.getByTestId('record').filter({ hasText: 'Bolt' }).getByText('€60.01').waitFor();
   await page.getByTestId('record').filter({ hasText: 'Nut' }).getByText('#VALUE!').waitFor();
   await soon(async () => {
-    const { columns } = JSON.parse((await stage.member().ask('GET', '/v1/buckets/parts/columns')).text) as {
+    const { columns } = JSON.parse((await stage.member().ask('GET', '/v1/buckets/hardware/columns')).text) as {
       columns: ColumnSpec[];
     };
     assert.equal(columns.at(-1)?.formula, 'ROUND([price] * [stock]; 1) + 0.01');
@@ -74,7 +75,7 @@ test('a formula is written with the keyboard, previewed, and stored with fields'
 });
 
 test('a range that ends before it begins says so, and its ends can be swapped', TIMEOUT, async () => {
-  const opened = await stage.open('#/keys/parts');
+  const opened = await stage.open('#/keys/hardware');
   const { page } = opened;
   await page.locator('[data-testid=column-filter][data-column=stock]').click();
   await page.getByTestId('filter-from').fill('4');

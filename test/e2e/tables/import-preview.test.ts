@@ -1,4 +1,4 @@
-// @tier ci
+// @tier full
 // @needs browser
 /** Tests the questions of a spreadsheet's preview, in Chromium with a real member. */
 import assert from 'node:assert/strict';
@@ -142,7 +142,6 @@ test('the preview of an edited export asks about conflicting and ambiguous cells
   await close(opened);
 });
 
-// @tier full
 test('the preview warns of a workbook’s units and second list, in both languages', TIMEOUT, async () => {
   const workbook = readFileSync(new URL('../../fixtures/workbooks/office.xlsx', import.meta.url));
   const opened = await stage.open('#/keys/Parts');

@@ -1,4 +1,4 @@
-// @tier ci
+// @tier full
 // @needs browser
 /** Tests how the window imports a list's values and encoding, in Chromium with two real members. */
 import assert from 'node:assert/strict';

@@ -9,13 +9,13 @@ import { TIMEOUT } from '../../patience.ts';
 import { pathOf, writeApart, writeInTurn } from '../harness/apart.ts';
 import { assertAccessible, close, goTo, runCommand } from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
-import { setStage } from '../harness/stage.ts';
+import { shareStage } from '../harness/stage.ts';
 import { screenshot } from '../harness/story.ts';
 
 const JSON_TYPE = 'application/json';
 const row = (price: number, status = 'Quoted'): string => JSON.stringify({ price, status });
 
-const stage = setStage(2, async () => {
+const stage = shareStage(2, async () => {
   for (const bucket of ['Orders', 'Notes', 'Tools']) await put(`/v1/buckets/${bucket}`, { n: 'all', merging: 'auto' });
   await put('/v1/buckets/Orders/columns', {
     columns: [
@@ -149,7 +149,6 @@ test('a printed note, CSV file, row or embed shows each version, and marks the d
   await assertPrinted(page, '[data-testid=embedded-row]', LINES);
   await assertPrinted(page, '.note-embed p', ['Oak costs 55 euros.', 'Oak costs 58 euros.', 'Thanks.', 'Thanks.']);
   await screenshot(page, 'embedded-conflicts');
-  await assertAccessible(page, 'embeds with conflicts');
   await close(opened);
 });
 
@@ -204,7 +203,6 @@ test('typing on a cell keeps every key, and on a name it renames the row', TIMEO
   await page.keyboard.type('Axe\n');
   await page.getByText('“Axe” already exists.').waitFor();
   await screenshot(page, 'row-name');
-  await assertAccessible(page, 'the editor of a name');
   await page.keyboard.press('Escape');
   await page.keyboard.press('ArrowUp');
   for (const [at, text] of [

@@ -7,11 +7,11 @@ import type { Page } from 'playwright-core';
 import { TIMEOUT } from '../../patience.ts';
 import { assertAccessible, close } from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
-import { setStage } from '../harness/stage.ts';
+import { shareStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
 const URL = '/v1/buckets/Stock';
-const stage = setStage(2);
+const stage = shareStage(2);
 
 async function drop(page: Page, content: string): Promise<void> {
   await page.getByTestId('bucket-menu').waitFor();

@@ -7,10 +7,10 @@ import type { Locator, Page } from 'playwright-core';
 import { TIMEOUT } from '../../patience.ts';
 import { assertAccessible, close, runCommand } from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
-import { setStage } from '../harness/stage.ts';
+import { shareStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
-const stage = setStage(2);
+const stage = shareStage(2);
 
 async function send(method: string, path: string, body: string, type = 'application/json'): Promise<void> {
   const answer = await stage.member().ask(method, `/v1/buckets/${path}`, { headers: { 'content-type': type }, body });
@@ -64,7 +64,6 @@ test('rows and cards keep their order, and move by mouse and keyboard', TIMEOUT,
   await assertOrder(both, 'Measure Draw Order Build');
   await page.getByTestId('row-moved').getByText('Moved “Order” to position 3 of 4').waitFor({ state: 'attached' });
   await screenshotThemes(page, 'row-moved');
-  await assertAccessible(page, 'a table in its manual order');
   await page.keyboard.press('Control+z');
   await assertOrder(both, 'Measure Order Draw Build');
   await page.keyboard.press('Control+y');

@@ -7,14 +7,14 @@ import { TIMEOUT } from '../../patience.ts';
 import { close } from '../harness/browser.ts';
 import { LinkGate } from '../harness/link-gate.ts';
 import { soon } from '../harness/polling.ts';
-import { setStage } from '../harness/stage.ts';
+import { shareStage } from '../harness/stage.ts';
 import { screenshot } from '../harness/story.ts';
 
 const HEAD = 'Konto;Datum;Betrag\n';
 const JANUARY = `${HEAD}DE01;13.01.2026;-4,50\nDE01;14.01.2026;-3,00`;
 const FEBRUARY = `${HEAD}DE01;13.02.2026;-7,20\nDE01;14.02.2026;-1,10`;
 
-const stage = setStage(1, async () => {
+const stage = shareStage(1, async () => {
   const headers = { 'content-type': 'text/csv' };
   await stage.member().ask('POST', '/v1/buckets/Bank/import?titles=true&amounts=true', { headers, body: JANUARY });
 });
@@ -32,6 +32,7 @@ test('a folder shows that it is loading until its store has answered', TIMEOUT, 
   await close(window);
 });
 
+// @tier full
 test('rows that repeat the account number can be added as new rows', TIMEOUT, async () => {
   const window = await stage.open('#/keys/Bank');
   const { page } = window;

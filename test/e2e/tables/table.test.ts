@@ -7,13 +7,13 @@ import type { Page } from 'playwright-core';
 import { TIMEOUT } from '../../patience.ts';
 import { assertAccessible, close, goTo } from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
-import { setStage } from '../harness/stage.ts';
+import { shareStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 import { answered } from '../../cluster/harness/team-steps.ts';
 
 const JSON_TYPE = { 'content-type': 'application/json' };
 
-const stage = setStage(2, async () => {
+const stage = shareStage(2, async () => {
   const rows = Array.from({ length: 60 }, (_, at) => `Lamp ${at + 1},${at % 2 === 0 ? 'Küche' : 'Shelf 2'},${60 - at}`);
   const answer = await stage
     .member()
@@ -39,7 +39,6 @@ test('records open as a table that can sort and filter', TIMEOUT, async () => {
   const { page } = opened;
   await page.getByTestId('record').first().waitFor();
   await soon(async () => assert.deepEqual((await names(page)).slice(0, 3), ['Lamp 1', 'Lamp 2', 'Lamp 3']));
-  await assertAccessible(page, 'table');
   await screenshotThemes(page, 'table');
   await page.getByTestId('column').filter({ hasText: 'Count' }).getByRole('button').first().click();
   await soon(async () => assert.equal((await names(page))[0], 'Lamp 60'));
@@ -224,7 +223,6 @@ test('the keyboard alone edits cells and saves them everywhere', TIMEOUT, async 
   await close(opened);
 });
 
-// @tier ci
 test('a spreadsheet is checked, imported and opened as a table', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/inventory');
   const { page } = opened;

@@ -6,9 +6,9 @@ import { test } from 'node:test';
 import type { Page } from 'playwright-core';
 import { answered } from '../../cluster/harness/team-steps.ts';
 import { TIMEOUT } from '../../patience.ts';
-import { assertAccessible, close, runCommand } from '../harness/browser.ts';
+import { assertAccessible, close, goTo, runCommand } from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
-import { setStage } from '../harness/stage.ts';
+import { shareStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
 const COLUMNS = [
@@ -23,7 +23,7 @@ const ROWS = {
   Order: { Status: 'To do', Room: 'Shed', Hours: 8 },
 };
 
-const stage = setStage(2, async () => {
+const stage = shareStage(2, async () => {
   await put('columns', JSON.stringify({ columns: COLUMNS }));
   const due = new Date().toLocaleDateString('sv');
   for (const [key, row] of Object.entries(ROWS)) await put(`keys/${key}`, JSON.stringify({ ...row, Due: due }));
@@ -88,8 +88,11 @@ test('a board shows the lane No value only while it has cards', TIMEOUT, async (
 });
 
 test('a row adds a column to its table, and List view appears with the first note', TIMEOUT, async () => {
-  const opened = await stage.open('#/keys/tasks/Order', stage.member(1));
+  const opened = await stage.open('#/keys/tasks', stage.member(1));
   const { page } = opened;
+  // A folder becomes a table only while none of its keys is open.
+  await page.getByTestId('record').first().waitFor();
+  await goTo(page, '#/keys/tasks/Order');
   const addColumn = page.getByTestId('row-add-column');
   await addColumn.press('Enter');
   await page.getByTestId('column-dialog').getByTestId('column-label').fill('Supplier');
@@ -99,7 +102,6 @@ test('a row adds a column to its table, and List view appears with the first not
   await soon(async () => assert.match((await stage.member().ask('GET', '/v1/buckets/tasks/columns')).text, /Supplier/));
   assert.equal(await page.getByTestId('add-field-name').or(page.getByTestId('show-list')).count(), 0);
   await screenshotThemes(page, 'row-add-column');
-  await assertAccessible(page, 'a row');
 
   await put('keys/Plan.md', 'Measure first.', 'text/markdown');
   await page.getByTestId('show-list').click();

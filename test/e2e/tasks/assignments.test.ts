@@ -1,4 +1,4 @@
-// @tier ci
+// @tier full
 // @needs browser
 /** Person cells, the filter "Me", formulas and spreadsheets follow a corrected name. */
 import assert from 'node:assert/strict';

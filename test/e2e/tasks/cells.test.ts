@@ -12,14 +12,14 @@ import { TIMEOUT } from '../../patience.ts';
 import { pathOf, writeApart } from '../harness/apart.ts';
 import { assertUsable, close, goTo, newContext } from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
-import { setStage } from '../harness/stage.ts';
+import { shareStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
 const COLUMNS: readonly ColumnSpec[] = [
   { field: 'f1', label: 'In stock', kind: 'count' },
   { field: 'f2', label: 'Due', kind: 'date' },
   { field: 'f3', label: 'Price', kind: 'money', currency: 'EUR' },
-  { field: 'f4', label: 'Supplier', kind: 'link', folder: 'suppliers' },
+  { field: 'f4', label: 'Supplier', kind: 'link', folder: 'dealers' },
   { field: 'f5', label: 'Group', kind: 'choice', choices: ['Parts', 'Tools', 'Paint', 'Glue'] },
   { field: 'f6', label: 'Owner', kind: 'person' },
   { field: 'f7', label: 'Lent', kind: 'boolean' },
@@ -28,23 +28,23 @@ const COLUMNS: readonly ColumnSpec[] = [
 ];
 const SUPPLIERS = ['Northparts', 'Spoke & Co', 'Velo Trade', 'Miller'];
 
-const stage = setStage(1);
+const stage = shareStage(1);
 const send = (method: 'PUT' | 'POST', path: string, body: object) =>
   answered(() =>
     stage.member().ask(method, path, { headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) }),
   );
-const stored = async (bucket = 'stock', key = 'Bell') =>
+const stored = async (bucket = 'wares', key = 'Bell') =>
   JSON.parse((await stage.member().ask('GET', pathOf(bucket, key))).text) as object;
 const boxOf = async (target: Locator) => (await target.boundingBox()) ?? assert.fail('the element is not shown');
 
 test('a row is merged, typed into, printed and listed with the values of its table', TIMEOUT, async () => {
-  await send('PUT', '/v1/buckets/suppliers/columns', {
+  await send('PUT', '/v1/buckets/dealers/columns', {
     columns: [{ field: 'name', label: 'Name', kind: 'text', role: 'title' }],
   });
-  for (const [at, name] of SUPPLIERS.entries()) await send('PUT', pathOf('suppliers', `s${at}`), { name });
-  const ids = (await send('POST', '/v1/buckets/suppliers/ids', { keys: ['s0', 's1', 's2', 's3'] })).json()
+  for (const [at, name] of SUPPLIERS.entries()) await send('PUT', pathOf('dealers', `s${at}`), { name });
+  const ids = (await send('POST', '/v1/buckets/dealers/ids', { keys: ['s0', 's1', 's2', 's3'] })).json()
     .ids as string[];
-  await send('PUT', '/v1/buckets/stock/columns', { columns: COLUMNS });
+  await send('PUT', '/v1/buckets/wares/columns', { columns: COLUMNS });
   const records = [0, 1, 2].map((at) => ({
     f9: `A brass bell.\n\nIt is ${['quiet', 'loud', 'shrill'][at]}.\n`,
     f1: 10,
@@ -56,7 +56,7 @@ test('a row is merged, typed into, printed and listed with the values of its tab
     f7: at === 1,
   }));
   const [base = '', ...versions] = records.map((record) => JSON.stringify(record));
-  await writeApart(stage.members, { bucket: 'stock', key: 'Bell', contentType: 'application/json', base, versions });
+  await writeApart(stage.members, { bucket: 'wares', key: 'Bell', contentType: 'application/json', base, versions });
   const opened = await stage.open('#/inbox');
   const { page } = opened;
   const shows = (selector: string, text: RegExp) =>
@@ -102,7 +102,7 @@ test('a row is merged, typed into, printed and listed with the values of its tab
   const merged = { ...records[1], f2: today(1), f4: ids[3], f5: 'Glue' };
   assert.deepEqual(await stored(), merged);
 
-  await goTo(page, '#/keys/stock');
+  await goTo(page, '#/keys/wares');
   await page.getByTestId('cell').first().click();
   await page.keyboard.type('-3');
   await shows('[data-testid=cell-hint]', /^Subtract 3 \(new total: 7\)$/);
@@ -119,7 +119,7 @@ test('a row is merged, typed into, printed and listed with the values of its tab
   await page.evaluate(() => window.dispatchEvent(new Event('afterprint')));
 
   const manual = { headers: { 'content-type': 'application/octet-stream' }, body: 'x' };
-  await answered(() => stage.member().ask('PUT', pathOf('stock', 'Manual.bin'), manual));
+  await answered(() => stage.member().ask('PUT', pathOf('wares', 'Manual.bin'), manual));
   await page.getByTestId('show-list').click();
   await shows(
     '[data-testid=key-line]',
@@ -132,16 +132,17 @@ test('a row is merged, typed into, printed and listed with the values of its tab
   await close(opened);
 });
 
+// @tier full
 test('a sum continues a count, and a link creates its row', TIMEOUT, async () => {
-  await send('PUT', '/v1/buckets/makers/columns', {
+  await send('PUT', '/v1/buckets/brands/columns', {
     columns: [{ field: 'name', label: 'Name', kind: 'text', role: 'title' }],
   });
-  await send('PUT', '/v1/buckets/parts/columns', { columns: [COLUMNS[0], { ...COLUMNS[3], folder: 'makers' }] });
+  await send('PUT', '/v1/buckets/parts/columns', { columns: [COLUMNS[0], { ...COLUMNS[3], folder: 'brands' }] });
   await send('PUT', pathOf('parts', 'Tube'), { f1: -3 });
   const hasMakers = (count: number) =>
     soon(async () =>
       assert.equal(
-        ((await stage.member().ask('GET', '/v1/buckets/makers/keys')).json().keys as unknown[]).length,
+        ((await stage.member().ask('GET', '/v1/buckets/brands/keys')).json().keys as unknown[]).length,
         count,
       ),
     );

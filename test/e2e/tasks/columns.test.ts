@@ -1,4 +1,4 @@
-// @tier ci
+// @tier full
 // @needs browser
 /** The jobs "correct a choice" and "service dates", and a column as the title, in Chromium. */
 import assert from 'node:assert/strict';

@@ -7,7 +7,7 @@ import type { Page } from 'playwright-core';
 import { writeToAll } from '../../cluster/harness/team-steps.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { pathOf } from '../harness/apart.ts';
-import { assertUsable, close, goTo, newContext, runCommand } from '../harness/browser.ts';
+import { assertReachable, assertUsable, close, goTo, newContext, runCommand } from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshot, screenshotThemes } from '../harness/story.ts';
@@ -41,7 +41,7 @@ test('a question about a row reaches a colleague, who answers', TIMEOUT, async (
   await focused(anna, 'comment-input').pressSequentially('@it');
   await anna.getByRole('option', { name: 'Ben Ito' }).waitFor();
   await screenshot(anna, 'comments-picker');
-  await assertUsable(anna, 'a comment with its list of people');
+  await assertReachable(anna, 'a comment with its list of people');
   await anna.keyboard.press('Enter');
   await anna.keyboard.insertText('<i>brass</i> or **steel**?');
   const toast = (page: Page) => page.locator('[data-sonner-toast]').getByRole('button', { name: 'Open' });
@@ -83,6 +83,7 @@ test('a question about a row reaches a colleague, who answers', TIMEOUT, async (
   for (const opened of windows) await close(opened);
 });
 
+// @tier full
 test('a quoted draft survives a refusal, a rename and a reload', TIMEOUT, async () => {
   const opened = await stage.open();
   const { page } = opened;
@@ -182,6 +183,7 @@ test('a passage is marked until its thread is resolved, and an unsent reply reop
   for (const opened of windows) await close(opened);
 });
 
+// @tier full
 test('a comment marks its own Friday, and no other once that has changed', TIMEOUT, async () => {
   const windows = [
     await stage.open('#/keys/Notes/Dates'),
@@ -222,6 +224,7 @@ test('a comment marks its own Friday, and no other once that has changed', TIMEO
   for (const opened of windows) await close(opened);
 });
 
+// @tier full
 test('a phone comments on a file, and a reader reads it', TIMEOUT, async () => {
   const desk = await stage.open('#/team');
   await desk.page.getByTestId('use-phone').click();

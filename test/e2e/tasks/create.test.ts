@@ -47,6 +47,7 @@ test('three clicks start a stock list with its suppliers', TIMEOUT, async () => 
   await close(other);
 });
 
+// @tier full
 test("a table's menu imports and exports its rows", TIMEOUT, async () => {
   const opened = await stage.open('#/keys/Suppliers');
   const { page } = opened;
@@ -150,6 +151,7 @@ test('a typed slash stays in the title of a page or subfolder', TIMEOUT, async (
   await page.keyboard.press('Enter');
   const row = page.getByTestId('key-row').getByText('Salaries 2026/27');
   await row.waitFor();
+  await page.getByTestId('key-row').getByText('Salaries 2025/26').waitFor({ state: 'detached' });
   await page.getByTestId('key-rows').press('Home');
   await page.keyboard.press('Shift+F10');
   await click(page, 'menu-rename');
@@ -194,6 +196,7 @@ test('a typed slash stays in the title of a page or subfolder', TIMEOUT, async (
   await close(opened);
 });
 
+// @tier full
 test('an imported row with a slash keeps its name, and a link makes no subfolder', TIMEOUT, async () => {
   const member = stage.member();
   const body = 'key,Minimum\nTube 26/28,2\n';
@@ -219,6 +222,7 @@ test('an imported row with a slash keeps its name, and a link makes no subfolder
   await close(opened);
 });
 
+// @tier full
 test('New adds rows with the same title, and starts a page away from the table', TIMEOUT, async () => {
   const member = stage.member();
   const columns = [{ field: 'Customer', label: 'Customer', kind: 'text', role: 'title' }];
@@ -261,6 +265,7 @@ test('a German window makes a German stock list', TIMEOUT, async () => {
   await close(opened);
 });
 
+// @tier full
 test('another team is a destination of Move', TIMEOUT, async () => {
   const made = await stage
     .member()

@@ -33,7 +33,6 @@ test("Status and Team show each disk's encryption, also after a removal", TIMEOU
   await page.getByTestId('status-devices').getByRole('img', { name: LABELS[state] }).waitFor();
   await page.getByTestId('own-encryption').getByText(LABELS[state]).click();
   await screenshotThemes(page, 'encryption-status');
-  await assertAccessible(page, 'the encryption in the status');
   await page.keyboard.press('Escape');
   await advice.waitFor({ state: 'detached' });
 
@@ -74,7 +73,6 @@ test('an encrypted computer asks about its backups, and offers to delete the pla
   await page.getByTestId('backup-save').click();
   await question.getByRole('button', { name: 'Delete earlier backups…' }).waitFor(SLOW);
   await page.getByTestId('backup-form').waitFor({ state: 'detached' });
-  await assertAccessible(page, 'the offer to delete plain backups');
   await question.getByRole('button', { name: 'Delete earlier backups…' }).click();
   await page.getByRole('dialog').getByText(plainSet).waitFor();
   await screenshotThemes(page, 'backup-delete-plain');

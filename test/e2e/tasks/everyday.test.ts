@@ -196,6 +196,7 @@ test('a drag across hours books them, and a drag of the end resizes the booking'
   await close(opened);
 });
 
+// @tier full
 test('a table without groups prints the total of its filtered rows', TIMEOUT, async () => {
   for (const [key, Count] of Object.entries({ 'Oak%20board': 3, 'Oak%20dowel': 40, Glue: 500 }))
     await put(`Stock/keys/${key}`, JSON.stringify({ Count }), 'application/json');

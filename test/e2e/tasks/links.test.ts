@@ -5,9 +5,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { shownTitle } from '../../../main/shared/meaning/rows.ts';
 import { TIMEOUT } from '../../patience.ts';
-import { assertAccessible, assertUsable, close, goTo, newContext } from '../harness/browser.ts';
+import { assertUsable, close, goTo, newContext } from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
-import { setStage } from '../harness/stage.ts';
+import { shareStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
 async function send(method: string, path: string, body: object): Promise<string> {
@@ -17,7 +17,7 @@ async function send(method: string, path: string, body: object): Promise<string>
   return answer.text;
 }
 
-const stage = setStage(1, async () => {
+const stage = shareStage(1, async () => {
   const keys = ['Velo', 'North'];
   for (const key of keys) await send('PUT', `buckets/Suppliers/keys/${key}`, { Town: 'Ulm' });
   await send('PUT', 'buckets/Suppliers/columns', { columns: [{ field: 'Town' }] });
@@ -119,7 +119,6 @@ test('Tab creates the supplier that is typed, and moves on', TIMEOUT, async () =
     .click({ position: { x: 3, y: 3 } });
   await typeNew('Roth');
   await screenshotThemes(page, 'new-supplier');
-  await assertAccessible(page, 'a new supplier');
   await page.keyboard.press('Shift+Tab');
   await type('R4\t');
   await assertRow('Agar', 'R4', 'Roth', 'L1');

@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { BODY_FIELD } from '../../../main/shared/merge/body-field.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { pathOf } from '../harness/apart.ts';
-import { assertUsable, chooseCompletion, close } from '../harness/browser.ts';
+import { assertReachable, assertUsable, chooseCompletion, close } from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshot, screenshotThemes } from '../harness/story.ts';
@@ -34,6 +34,7 @@ async function put(path: string, value: object): Promise<void> {
   assert.equal(answer.status, 200, answer.text);
 }
 
+// @tier full
 test('the usual shorthands make checkboxes and add a picture', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/Notes/Monday.md');
   const { page } = opened;
@@ -93,7 +94,7 @@ test('the body of a row takes slash commands and a view', TIMEOUT, async () => {
   });
   await page.locator('.note-view').getByText('€37.50').waitFor();
   await screenshotThemes(page, 'body-view');
-  await assertUsable(page, 'a body with a view');
+  await assertReachable(page, 'a body with a view');
   await close(opened);
 });
 

@@ -45,6 +45,7 @@ async function enter(page: Page, field: string, text: string): Promise<void> {
   await page.keyboard.press('Enter');
 }
 
+// @tier full
 test('a machine is described with a photo, and printed', TIMEOUT, async () => {
   const path = pathOf('Machines', 'm1');
   await send(path, { name: 'Pump', stock: 1, price: 2.5, body: 'steel' });
@@ -98,6 +99,7 @@ test('a machine is described with a photo, and printed', TIMEOUT, async () => {
   await close(opened);
 });
 
+// @tier full
 test('two windows type in one line of a body', TIMEOUT, async () => {
   const path = pathOf('Machines', 'm2');
   await send(path, { name: 'Lathe', [BODY_FIELD]: 'middle' });
@@ -119,6 +121,7 @@ test('two windows type in one line of a body', TIMEOUT, async () => {
   await close(two);
 });
 
+// @tier full
 test('links in a body follow a rename', TIMEOUT, async () => {
   const path = pathOf('Machines', 'm3');
   await send('/v1/buckets/Machines/columns', { columns: [...COLUMNS, { field: BODY_FIELD, role: 'body' }] });
@@ -135,6 +138,7 @@ test('links in a body follow a rename', TIMEOUT, async () => {
   await close(opened);
 });
 
+// @tier full
 test('the merge view asks only about the disputed line of a body', TIMEOUT, async () => {
   const record = (text: string): string => JSON.stringify({ name: 'Drill', [BODY_FIELD]: text });
   await writeApart([stage.member(), stage.member()], {

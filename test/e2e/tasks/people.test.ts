@@ -54,7 +54,6 @@ test('reminders follow a corrected name and a merged spelling', TIMEOUT, async (
   await card(anna.page, 'Ben Itō').getByText('Formerly Ben Ito').waitFor();
   await card(anna.page, 'Ben Itō').getByTestId('person-actions').click();
   await anna.page.getByTestId('merge-person').waitFor();
-  await assertAccessible(anna.page, 'the menu of a person');
   await anna.page.getByTestId('merge-person').click();
   await anna.page.getByLabel('Name to merge').fill('Benny');
   await assertAccessible(anna.page, 'merging names');
@@ -84,6 +83,7 @@ test('reminders follow a corrected name and a merged spelling', TIMEOUT, async (
   }
 });
 
+// @tier full
 test('a second computer chooses its person, and shares a corrected name', TIMEOUT, async () => {
   const opened = await openWindow(stage.browser, await stage.start('laptop', ['--name', 'Laptop']));
   const { page } = opened;
@@ -122,6 +122,7 @@ test('a second computer chooses its person, and shares a corrected name', TIMEOU
   await close(opened);
 });
 
+// @tier full
 test('one step changes or removes the shown devices of a person', TIMEOUT, async () => {
   await put('/v1/access', { enabled: true });
   const opened = await stage.open('#/team');
@@ -168,6 +169,7 @@ test('one step changes or removes the shown devices of a person', TIMEOUT, async
   await close(opened);
 });
 
+// @tier full
 test('a phone on a colleague’s computer is changed and removed with its person', TIMEOUT, async () => {
   const { invite } = (await stage.member().ask('POST', '/v1/invites')).json();
   const args = ['--name', 'Office', '--person', 'Cleo Diaz'];

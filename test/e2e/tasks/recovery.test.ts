@@ -88,6 +88,7 @@ test('printed words make a reader the administrator', TIMEOUT, async () => {
   await close(ben);
 });
 
+// @tier full
 test('switching access on in an invitation offers the words too', TIMEOUT, async () => {
   const opened = await stage.open('#/team', await stage.start('alone', ALONE));
   const { page } = opened;

@@ -5,9 +5,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
 import { TIMEOUT } from '../../patience.ts';
-import { assertUsable, close, goTo } from '../harness/browser.ts';
+import { assertReachable, close, goTo } from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
-import { setStage } from '../harness/stage.ts';
+import { shareStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
 const COLUMNS = [
@@ -15,7 +15,7 @@ const COLUMNS = [
   { field: 'Price', kind: 'money', currency: 'EUR' },
   { field: 'Due', kind: 'date' },
 ];
-const stage = setStage(1);
+const stage = shareStage(1);
 
 async function send(method: string, path: string, body: object): Promise<void> {
   const answer = await stage
@@ -82,7 +82,7 @@ test('a new row gets the value of its filter, group or day', TIMEOUT, async () =
   await page.keyboard.press('Enter');
   await assertStored('Orders', 'Baker', 'Customer', 'Baker & Son');
   await screenshotThemes(page, 'rows-grouped');
-  await assertUsable(page, 'a grouped table');
+  await assertReachable(page, 'a grouped table');
 
   await page.getByTestId('view-tab').getByText('Calendar').click();
   await page.getByTestId('day-add').nth(10).press('ArrowRight');
@@ -118,6 +118,7 @@ test('Enter leads to the next new row, and Tab into its cells', TIMEOUT, async (
   await close(opened);
 });
 
+// @tier full
 test('pasted cells fill an empty table and add columns', TIMEOUT, async () => {
   for (const bucket of ['Plain', 'Headed']) await send('PUT', `${bucket}/columns`, { columns: COLUMNS });
   const opened = await stage.open('#/keys/Plain');

@@ -8,7 +8,7 @@ import { samePlace } from '../../cluster/harness/member-harness.ts';
 import { answered, writeToAll } from '../../cluster/harness/team-steps.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { pathOf } from '../harness/apart.ts';
-import { assertAccessible, assertUsable, close, goTo, runCommand } from '../harness/browser.ts';
+import { assertAccessible, assertReachable, close, goTo, runCommand } from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
@@ -41,6 +41,7 @@ async function undo(page: Page, notice: string | RegExp): Promise<void> {
   await page.locator('[data-sonner-toast]').getByText(notice).waitFor();
 }
 
+// @tier full
 test("Ctrl+Z takes back one's own steps in order, and no script's", TIMEOUT, async () => {
   await write('desk', ['Bell', 'Chain', 'Old/Saw', 'Script']);
   const opened = await stage.open('#/keys/desk');
@@ -147,7 +148,7 @@ test("a colleague's closed laptop is said once, in grey", TIMEOUT, async () => {
   assert.equal(await indicator.getAttribute('data-tone'), 'neutral');
   assert.equal(await page.locator('.banner, .warn').count(), 0);
   assert.doesNotMatch(await page.getByRole('main').innerText(), /offline|connected|reach|sync|this device/i);
-  await assertUsable(page, 'a note while the other device is off');
+  await assertReachable(page, 'a note while the other device is off');
 
   await page.setViewportSize({ width: 390, height: 780 });
   await indicator.click();

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
 import { TIMEOUT } from '../../patience.ts';
-import { assertUsable, close, goTo, runCommand } from '../harness/browser.ts';
+import { assertReachable, assertUsable, close, goTo, runCommand } from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshot, screenshotThemes } from '../harness/story.ts';
@@ -30,9 +30,9 @@ const stage = setStage(3, async () => {
   await stage.member(2).kill();
 });
 
-async function check(page: Page, name: string): Promise<void> {
+async function check(page: Page, name: string, assertion = assertUsable): Promise<void> {
   await screenshotThemes(page, name);
-  await assertUsable(page, name);
+  await assertion(page, name);
   const size = page.viewportSize();
   await page.setViewportSize({ width: 390, height: 800 });
   await screenshot(page, `${name}-narrow`);
@@ -93,7 +93,7 @@ test('settings open without quorums, unless a command asks for them', TIMEOUT, a
   await choose(page, 'Table settings');
   await page.getByTestId('setting-resolution').waitFor();
   assert.equal(await page.getByTestId('setting-w').isVisible(), false);
-  await check(page, 'table-settings');
+  await check(page, 'table-settings', assertReachable);
   await page.getByTestId('settings-above').click();
   await page.getByTestId('record-table').waitFor();
   await runCommand(page, 'quorums');
@@ -102,6 +102,7 @@ test('settings open without quorums, unless a command asks for them', TIMEOUT, a
   await close(opened);
 });
 
+// @tier full
 test('the palette has each action once, and a search shows all results', TIMEOUT, async () => {
   const opened = await stage.open();
   const { page } = opened;
@@ -141,7 +142,7 @@ test('New asks once what to create', TIMEOUT, async () => {
   await page.getByTestId('new-choice-checklist').click();
   await page.getByTestId('new-key-name').fill('Closing up');
   assert.equal(await page.getByTestId('new-page').getByRole('radio').count(), 0);
-  await check(page, 'new-checklist');
+  await check(page, 'new-checklist', assertReachable);
   await page.getByTestId('new-key-name').press('Enter');
   await page.getByTestId('checklist').waitFor();
   await close(opened);

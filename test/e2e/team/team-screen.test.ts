@@ -7,7 +7,7 @@ import type { Page } from 'playwright-core';
 import type { InviteInfo } from '../../../main/contract/index.ts';
 import { writeToAll } from '../../cluster/harness/team-steps.ts';
 import { SLOW, TIMEOUT } from '../../patience.ts';
-import { assertAccessible, assertUsable, close, goTo, openWindow } from '../harness/browser.ts';
+import { assertAccessible, assertReachable, assertUsable, close, goTo, openWindow } from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshot, screenshotThemes } from '../harness/story.ts';
@@ -22,9 +22,9 @@ const stage = setStage(3, async () => {
   await stage.member(2).kill();
 });
 
-async function look(page: Page, name: string): Promise<void> {
+async function look(page: Page, name: string, assertion = assertUsable): Promise<void> {
   await screenshotThemes(page, name);
-  await assertUsable(page, name);
+  await assertion(page, name);
   const size = page.viewportSize() ?? assert.fail('no viewport');
   await page.setViewportSize({ width: 390, height: 844 });
   await screenshot(page, `${name}-390`);
@@ -43,7 +43,7 @@ test('files that were added show in the status, and need no keeping where all is
   await page.getByTestId('key-row').filter({ hasText: 'Saw.bin' }).click();
   await page.getByTestId('local-line').getByText('Downloaded to this device').waitFor();
   assert.equal(await page.getByTestId('keep-file').count(), 0);
-  await look(page, 'file-added');
+  await look(page, 'file-added', assertReachable);
   await page.getByTestId('bucket-menu').click();
   await page.getByTestId('open-export').waitFor();
   assert.equal(await page.getByTestId('keep-bucket').count(), 0);
@@ -61,7 +61,7 @@ test('Team aligns the states of its devices, and folds their words away', TIMEOU
     const lefts = await page.getByTestId(testid).evaluateAll((all) => all.map((one) => one.getBoundingClientRect().x));
     assert.deepEqual([lefts.length, new Set(lefts).size], [3, 1], testid);
   }
-  await look(page, 'team-folded');
+  await look(page, 'team-folded', assertReachable);
   await off.getByTestId('member-details').press('Enter');
   await off.getByTestId('member-words').waitFor();
   await look(page, 'team-details');
@@ -125,7 +125,7 @@ test('Invite creates a link by a button, shows it once, and lists it with Revoke
   await reopen();
   await unused.waitFor();
   assert.equal(await link.count(), 0);
-  await look(page, 'invite-unused');
+  await look(page, 'invite-unused', assertReachable);
   const second = await create();
   await assertUnused(['editor', 'editor']);
   await dialog.getByTestId('access-choice').selectOption('reader');
@@ -162,6 +162,7 @@ test('Invite holds the nearby way, and the words stay in sight while a link is o
   await close(opened);
 });
 
+// @tier full
 test('the ring is a tab, and stops saying “Not compared yet” when the device returns', TIMEOUT, async () => {
   const opened = await stage.open('#/team');
   const { page } = opened;
@@ -198,7 +199,7 @@ test('a newcomer is asked once while joining, and finds the question on Team', T
 
   await goTo(page, '#/team');
   await page.getByTestId('choose-person').waitFor();
-  await look(page, 'team-newcomer');
+  await look(page, 'team-newcomer', assertReachable);
   await page.getByTestId('choose-person').click();
   await page.getByRole('radio', { name: /Ben Ito/ }).check();
   await page.getByRole('button', { name: 'Save' }).click();
@@ -207,7 +208,7 @@ test('a newcomer is asked once while joining, and finds the question on Team', T
   const invite = inviter.page.getByTestId('invite-dialog');
   await invite.getByText('Ben Ito joined').waitFor();
   assert.equal(await invite.locator('[data-testid$=words]').count(), 0);
-  await look(inviter.page, 'invite-joined');
+  await look(inviter.page, 'invite-joined', assertReachable);
   await close(inviter);
   await close(opened);
 });

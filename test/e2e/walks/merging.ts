@@ -115,6 +115,7 @@ walk('undoing a merge restores an edit that lost to a deletion', async (page) =>
   });
   await openConflict(page, 'Letter');
   await click(page, 'merge-delete');
+  await assertAccessible(page, 'the question about a deletion');
   await saveMerge(page);
   await assertKeys('Drafts', []);
   await click(page, 'merge-undo-save', 'merge-keep');

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from 'playwright-core';
 import { pathOf } from '../harness/apart.ts';
-import { goTo, teamMenu } from '../harness/browser.ts';
+import { assertAccessible, goTo, teamMenu } from '../harness/browser.ts';
 import { anna, assertContains, assertKeys, assertStored, click, enter, openAtBen, seedNote, walk } from './walk.ts';
 import { soon } from '../harness/polling.ts';
 
@@ -48,6 +48,8 @@ walk('a deleted note comes back from the Trash', async (page) => {
   await click(page, 'menu-delete', 'confirm-delete');
   await assertKeys('Attic', ['Lamp']);
   await teamMenu(page, 'nav-trash');
+  await page.getByTestId('trash-row').first().waitFor();
+  await assertAccessible(page, 'the Trash');
   await click(page.getByTestId('trash-row').filter({ hasText: 'Sledge' }), 'trash-undelete');
   await assertStored('Attic', 'Sledge', 'Dusty');
 });
@@ -110,9 +112,13 @@ walk('a word and a tag each find their note', async (page) => {
   await soon(async () => assert.match((await anna().ask('GET', '/v1/search?q=5521')).text, /Bins/));
   await page.keyboard.press('ControlOrMeta+k');
   await page.getByTestId('palette-input').fill('5521');
-  await page.getByTestId('palette-item').filter({ hasText: 'Our number' }).click();
+  const hit = page.getByTestId('palette-item').filter({ hasText: 'Our number' });
+  await hit.waitFor();
+  await assertAccessible(page, 'the palette');
+  await hit.click();
   await page.getByTestId('editor-text').filter({ hasText: 'KD-5521' }).waitFor();
   await teamMenu(page, 'nav-tags');
   await page.getByTestId('tag').filter({ hasText: 'waste' }).click();
   await page.getByTestId('tagged').filter({ hasText: 'Bins' }).waitFor();
+  await assertAccessible(page, 'tags');
 });

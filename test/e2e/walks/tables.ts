@@ -4,7 +4,7 @@ import type { Page } from 'playwright-core';
 import { localDay } from '../../../main/base/formats/timestamp.ts';
 import { addDays } from '../../../main/shared/days.ts';
 import { BODY_FIELD } from '../../../main/shared/merge/body-field.ts';
-import { goTo, runCommand } from '../harness/browser.ts';
+import { assertAccessible, goTo, runCommand } from '../harness/browser.ts';
 import { printedPages } from '../harness/printed-codes.ts';
 import { assertContains, assertKeys, assertStored, click, enter, seedTable, walk } from './walk.ts';
 
@@ -91,6 +91,7 @@ walk('a new column calculates a formula', async (page) => {
   await page.getByTestId('column-label').fill('Value');
   await page.getByTestId('kind-formula').check();
   await page.getByTestId('formula-input').fill('[Price] * [Stock]');
+  await assertAccessible(page, 'the formula editor');
   await click(page, 'column-save');
   await page.getByTestId('record').getByText('€37.50').waitFor();
   await assertContains('/v1/buckets/Parts/columns', { columns: [{ label: 'Value', formula: '[Price] * [Stock]' }] });
@@ -131,6 +132,7 @@ walk('a reminder is due in the Inbox, and Done sets its next date', async (page)
   await page.getByTestId('reminder-repeats').check();
   await page.getByLabel('Every', { exact: true }).fill('26');
   await page.getByTestId('reminder-unit').selectOption('week');
+  await assertAccessible(page, 'the settings of a reminder');
   await click(page, 'column-save', 'nav-inbox-count');
   await page.getByRole('button', { name: /^Mark as done: Boiler/ }).click();
   await assertStored('Services', 'Boiler', { Service: addDays(due, 26 * 7) });

@@ -1,4 +1,4 @@
-// @tier ci
+// @tier full
 // @needs browser
 /** Tests the UI in a real Chromium, served by real members over loopback. */
 import assert from 'node:assert/strict';

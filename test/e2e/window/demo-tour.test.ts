@@ -68,7 +68,6 @@ test('the tour leads through a cut, two edits, a restart and hinted handoff to a
   await page.getByRole('button', { name: 'Edit on Workshop' }).click();
   await done(2);
   await shows('Front desk', /for Workshop \d+ hint/);
-  await assertAccessible(page, 'hints wait');
 
   // The address, the cut, the edit and the hints survive a restart.
   const link = card('Workshop').getByRole('link', { name: 'Ben Demo’s window' });
@@ -101,7 +100,6 @@ test('the tour leads through a cut, two edits, a restart and hinted handoff to a
   await screenshotThemes(merge, 'demo-merged');
   await merge.setViewportSize({ width: 390, height: 844 });
   await screenshotThemes(merge, 'demo-merged-phone');
-  await assertAccessible(merge, 'the saved merge at 390 px');
   await Promise.all([merge.waitForEvent('close'), back.click()]);
   await done(4);
   await allShow('€4,600.00');

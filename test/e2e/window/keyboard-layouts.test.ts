@@ -25,6 +25,7 @@ async function press(page: Page, code: string, key: string, modifiers = 0): Prom
   await session.detach();
 }
 
+// @tier full
 test('letter shortcuts work on a Russian layout', TIMEOUT, async () => {
   const { page } = await stage.open('#/keys/notes');
   await page.getByTestId('key-row').waitFor();

@@ -42,6 +42,7 @@ async function assertLegible(page: Page): Promise<void> {
   assert.ok(sizes.length > 0 && Math.round(Math.min(...sizes)) >= 11, sizes.join(', '));
 }
 
+// @tier full
 test('Team leads to the ring, which shows concurrent versions by device and repairs', TIMEOUT, async () => {
   const base = await write(0);
   await write(1, base);

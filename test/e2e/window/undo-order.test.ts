@@ -1,4 +1,4 @@
-// @tier ci
+// @tier full
 // @needs browser
 /** Ctrl+Z takes back the changes of grids, pages and notes in one order, wherever the focus is. */
 import assert from 'node:assert/strict';
