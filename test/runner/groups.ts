@@ -13,7 +13,7 @@ const PROCESS_STATE = /\b(?:globalThis|registerHooks|process\.(?:chdir|on|once|m
 
 /** These are the only files with real members that gain from sharing a process. */
 export function usesSharedFixture(file: string): boolean {
-  return /\b(?:useSharedTeam|setStage|shareStage)\(/.test(readFileSync(file, 'utf8'));
+  return /\b(?:useSharedTeam|setStage|shareStage)\(|harness\/local-members\.ts/.test(readFileSync(file, 'utf8'));
 }
 
 /** Splits `files` into groups of neighbours. A file that needs its own process forms a group of one. */

@@ -12,7 +12,7 @@ import type { Declarations, Part } from './tiers.ts';
 export const TIMINGS_CACHE = 'test-times.json';
 const COMMITTED_FILE = join(import.meta.dirname, 'timings.json');
 
-/** Wall seconds, and processor seconds unless the file has shared its process. */
+/** Wall seconds, and processor seconds unless the file has shared a process without real members. */
 const committed = JSON.parse(readFileSync(COMMITTED_FILE, 'utf8')) as Readonly<Record<string, readonly number[]>>;
 const cached = readCache<Timing>(TIMINGS_CACHE);
 
