@@ -36,7 +36,7 @@ test('the ring’s summary gives each owner’s virtual nodes and share', async 
 
 // @tier ci, portable
 test('in a pipe, status and teams report `closing`', async () => {
-  const answers = await readFile(new URL('../../../../fixtures/answers-e0e8b487/team.json', import.meta.url), 'utf8');
+  const answers = await readFile(new URL('../../../../fixtures/answers-078ea04b/team.json', import.meta.url), 'utf8');
   const verdicts = {
     closing: { isSafe: true, words: 'Safe to close', detail: 'Copied.' },
     safety: { isSafe: false, words: 'Waiting', detail: 'Unconfirmed.' },
