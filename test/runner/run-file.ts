@@ -82,7 +82,7 @@ const REPORTER = new URL('event-reporter.ts', import.meta.url).href;
 const IS_AMERICAN = new Intl.NumberFormat().resolvedOptions().locale === 'en-US';
 const DEFAULT_LOCALE = new URL('../default-locale.ts', import.meta.url).href;
 const GROUP_ENTRY = join(import.meta.dirname, 'group-entry.ts');
-/** Simulations allocate many short-lived objects; this saves a tenth of their time. */
+/** Simulations and members allocate many short-lived objects; this saves about a tenth of their time. */
 const LARGE_YOUNG_GENERATION = '--max-semi-space-size=64';
 /** Node does not report a child's CPU time. The shell's `times` does, here on file descriptor 3. */
 const TIMED = ['sh', '-c', '"$@" 3>&-; code=$?; times >&3; exit $code', 'sh'];
@@ -149,7 +149,7 @@ async function run(
     process.execPath,
     `--test-reporter=${REPORTER}`,
     `--test-timeout=${testTimeoutMs(lowPriority)}`,
-    ...(lowPriority ? [LARGE_YOUNG_GENERATION] : []),
+    LARGE_YOUNG_GENERATION,
     ...(files.some((file) => readFileSync(file, 'utf8').includes('fast-check')) ? ['--import', SEED] : []),
     ...(IS_AMERICAN ? [] : ['--import', DEFAULT_LOCALE]),
     ...filter.only.map((pattern) => `--test-name-pattern=${String(pattern)}`),
