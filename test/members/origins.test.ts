@@ -203,10 +203,10 @@ const SCENARIOS: Readonly<Record<string, (shop: Awaited<ReturnType<typeof setUp>
   },
 };
 
-// Tier `ci` plays each scenario at one age. The ages take turns.
+// Tier `ci` plays each scenario with old data, which has no birth. The other ages take turns.
 for (const [at, [outcome, play]] of Object.entries(SCENARIOS).entries())
   for (const age of AGES)
-    if (age === AGES[at % AGES.length])
+    if (age === 'without a birth' || age === AGES[at % AGES.length])
       // @tier ci
       test(`a labelled record ${age} ${outcome}`, TIMEOUT, async (t) => play(await setUp(t, age)));
     else

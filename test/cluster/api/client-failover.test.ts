@@ -226,7 +226,7 @@ test('each write counts once while its member leaves', TIMEOUT, async (t) => {
 });
 
 test('a feed resumes after a kill, and its cursor expires at another member', TIMEOUT, async (t) => {
-  const { members, restart, clientOf } = await setUp(t);
+  const { members, restart, clientOf } = await setUp(t, startMember);
   const client = await connect({ locate: () => members[0] });
   t.after(() => client.close());
   const other = (await clientOf(members[1])).bucket('b');

@@ -30,7 +30,7 @@ const AS_JSON = { accept: 'application/json' };
 const ROUNDS_PER_STATE = 2;
 const ROUNDS_MAX = 2_000;
 /** The pause between further rounds, which leaves the processor to the member that is restarting. */
-const PAUSE_MS = 5_000;
+const PAUSE_MS = 1_000;
 const POLL_MS = 50;
 /** Every so many rounds, the value is a file in parts. */
 const ROUNDS_PER_FILE = 6;

@@ -14,6 +14,7 @@ import { screenshotThemes } from '../harness/story.ts';
 
 const stage = setStage(2);
 
+// @tier ci
 test('deleting a folder keeps a used image and pauses its mirror, which asks after an undo', TIMEOUT, async () => {
   const write = (path: string, type: string, body: string) =>
     writeToAll(stage.member(), `/v1/buckets/${path}`, { body, headers: { 'content-type': type } });

@@ -41,7 +41,7 @@ test('the window starts a mirror, asks when its files are gone, and stops it', T
   await page.getByTestId('mirror-banner').getByRole('button', { name: 'Review…' }).click();
   await dialog.getByText('2 files are missing').waitFor();
   await screenshotThemes(page, 'mirror-question');
-  await assertReachable(page, 'a paused mirror');
+  await assertUsable(page, 'a paused mirror');
   await press('Restore files');
   await page.getByTestId('mirror-banner').waitFor({ state: 'detached' });
   await soon(async () => assert.ok(names.every((name) => existsSync(join(root, name)))));
@@ -72,7 +72,6 @@ test('the window starts a mirror, asks when its files are gone, and stops it', T
   await close(opened);
 });
 
-// @tier full
 test('the window shows open files and held saves, and updates an open file on request', TIMEOUT, async () => {
   const [own, teammate] = [join(stage.dir, 'own'), join(stage.dir, 'teammate')];
   const name = 'Floor.dwg';

@@ -183,6 +183,7 @@ test('an import of many files outlasts the window', TIMEOUT, async () => {
   await close(opened);
 });
 
+// @tier ci
 test('a preview shows the rule of expiry first, and replaces an edit only on request', TIMEOUT, async () => {
   const member = stage.member();
   const path = '/v1/buckets/Log/keys/Day.md';

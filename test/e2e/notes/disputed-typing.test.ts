@@ -7,7 +7,7 @@ import type { Page } from 'playwright-core';
 import { soon } from '../harness/polling.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { siblingsOf, writeApart } from '../harness/apart.ts';
-import { close, goTo } from '../harness/browser.ts';
+import { assertAccessible, close, goTo } from '../harness/browser.ts';
 import { shareStage, writer } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
@@ -61,6 +61,7 @@ test('every word typed in a disputed note outlives its resolution', TIMEOUT, asy
     await ben.page.setViewportSize({ width, height: 800 });
     await screenshotThemes(ben.page, `disputed-note-${width}`);
   }
+  await assertAccessible(ben.page, 'a disputed note');
 
   const [tools, parts] = [wordsOf('be'), wordsOf('cl')];
   await Promise.all([typeAfter(ben.page, 'Tools:', tools), typeAfter(cleo.page, 'Parts:', parts), resolve(anna.page)]);

@@ -150,6 +150,7 @@ test('unsaved typing is never safe to close', TIMEOUT, async () => {
   await close(opened);
 });
 
+// @tier ci
 test('each sees what the other types before it is saved', TIMEOUT, async () => {
   // Invalid JSON is never saved, so the unsaved typing stays visible.
   await write('numbers.json', '[1, 2]', 'application/json');

@@ -135,7 +135,6 @@ test('a start and its end are one question, and can be typed', TIMEOUT, async ()
   await close(opened);
 });
 
-// @tier full
 test('one of four versions answers the rest, and a whole version says what it discards', TIMEOUT, async () => {
   const opened = await openBooking('Stairs', [
     { Price: 950, Customer: 'Mr Green' },

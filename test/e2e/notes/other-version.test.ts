@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import type { ReadResult } from '../../../main/contract/index.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { siblingsOf, writeApart } from '../harness/apart.ts';
-import { assertUsable, close, goTo } from '../harness/browser.ts';
+import { assertAccessible, assertUsable, close, goTo } from '../harness/browser.ts';
 import { soon } from '../harness/polling.ts';
 import { shareStage, writer } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
@@ -42,6 +42,7 @@ test('a checklist shows the other version’s changes, and saves nothing', TIMEO
   await marks.getByRole('button', { name: 'Conflict' }).press('Enter');
   await page.getByRole('dialog').getByText('Soy').waitFor();
   await screenshotThemes(page, 'checklist-conflict-question');
+  await assertAccessible(page, 'the question');
   await page.keyboard.press('Escape');
   await page.locator('button:focus', { hasText: 'Conflict' }).waitFor();
   await close(ben);

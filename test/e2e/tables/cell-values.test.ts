@@ -94,6 +94,7 @@ test('two people add files and people to one row, by mouse and by keyboard', TIM
 
   await keys.keyboard.press('Enter');
   await keys.getByRole('button', { name: 'Remove gutter' }).waitFor();
+  await assertAccessible(keys, 'the picker of several files');
   await screenshotThemes(keys, 'several-files');
   const [first, ...others] = await keys.getByTestId('picker-entry').allInnerTexts();
   for (const key of ['Tab', 'Enter', 'Escape']) await keys.keyboard.press(key);

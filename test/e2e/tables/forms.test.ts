@@ -192,6 +192,7 @@ test('a record can be edited by keyboard; invalid input blocks saving', TIMEOUT,
     ),
   );
   await screenshotThemes(page, 'record');
+  await assertAccessible(page, 'record');
   await page.setViewportSize({ width: 560, height: 800 });
   await screenshotThemes(page, 'record-narrow');
   await soon(async () =>

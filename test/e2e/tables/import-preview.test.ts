@@ -108,6 +108,7 @@ test('the preview shows what is replaced, and asks only about what is unclear', 
   await close(opened);
 });
 
+// @tier ci
 test('the preview of an edited export asks about conflicting and ambiguous cells', TIMEOUT, async () => {
   const member = stage.member();
   const headers = { 'content-type': 'text/csv' };

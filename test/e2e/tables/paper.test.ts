@@ -203,6 +203,7 @@ test('typing on a cell keeps every key, and on a name it renames the row', TIMEO
   await page.keyboard.type('Axe\n');
   await page.getByText('“Axe” already exists.').waitFor();
   await screenshot(page, 'row-name');
+  await assertAccessible(page, 'the editor of a name');
   await page.keyboard.press('Escape');
   await page.keyboard.press('ArrowUp');
   for (const [at, text] of [

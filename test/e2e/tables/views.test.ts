@@ -63,6 +63,7 @@ async function centreOf(element: Locator): Promise<{ x: number; y: number }> {
   return { x: x + width / 2, y: y + height / 2 };
 }
 
+// @tier ci
 test('a saved view reaches a teammate, and can be changed, reset and deleted', TIMEOUT, async () => {
   const [ours, theirs] = [await openTools(), await openTools(1)];
   const { page } = ours;

@@ -64,7 +64,7 @@ test('a row is merged, typed into, printed and listed with the values of its tab
 
   await shows('[data-testid=conflict-asked]', /Price: €31\.00 or €32\.00 · Supplier: Spoke & Co or Velo Trade/);
   await screenshotThemes(page, 'cells-inbox');
-  await page.getByTestId('conflict-row').click();
+  await page.getByTestId('conflict-row').filter({ hasText: 'Bell' }).click();
   await shows('[data-testid=merge-card] [data-testid=merge-take]', /quiet.*loud.*shrill/s);
   await assertUsable(page, 'the merge of a row');
   for (const width of [390, 1_280]) {

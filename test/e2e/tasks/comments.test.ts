@@ -224,7 +224,6 @@ test('a comment marks its own Friday, and no other once that has changed', TIMEO
   for (const opened of windows) await close(opened);
 });
 
-// @tier full
 test('a phone comments on a file, and a reader reads it', TIMEOUT, async () => {
   const desk = await stage.open('#/team');
   await desk.page.getByTestId('use-phone').click();

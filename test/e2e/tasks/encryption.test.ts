@@ -73,6 +73,7 @@ test('an encrypted computer asks about its backups, and offers to delete the pla
   await page.getByTestId('backup-save').click();
   await question.getByRole('button', { name: 'Delete earlier backups…' }).waitFor(SLOW);
   await page.getByTestId('backup-form').waitFor({ state: 'detached' });
+  await assertAccessible(page, 'the offer to delete plain backups');
   await question.getByRole('button', { name: 'Delete earlier backups…' }).click();
   await page.getByRole('dialog').getByText(plainSet).waitFor();
   await screenshotThemes(page, 'backup-delete-plain');

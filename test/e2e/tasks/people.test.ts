@@ -54,6 +54,7 @@ test('reminders follow a corrected name and a merged spelling', TIMEOUT, async (
   await card(anna.page, 'Ben Itō').getByText('Formerly Ben Ito').waitFor();
   await card(anna.page, 'Ben Itō').getByTestId('person-actions').click();
   await anna.page.getByTestId('merge-person').waitFor();
+  await assertAccessible(anna.page, 'the menu of a person');
   await anna.page.getByTestId('merge-person').click();
   await anna.page.getByLabel('Name to merge').fill('Benny');
   await assertAccessible(anna.page, 'merging names');
@@ -122,7 +123,6 @@ test('a second computer chooses its person, and shares a corrected name', TIMEOU
   await close(opened);
 });
 
-// @tier full
 test('one step changes or removes the shown devices of a person', TIMEOUT, async () => {
   await put('/v1/access', { enabled: true });
   const opened = await stage.open('#/team');

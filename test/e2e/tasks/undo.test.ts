@@ -188,7 +188,6 @@ test('going back returns a deleted column, although no record changes', TIMEOUT,
   await close(opened);
 });
 
-// @tier full
 test('a restore is undone, and a deletion is stopped', TIMEOUT, async () => {
   await write('shelf', 'Old');
   const thenMs = Math.ceil(Date.now() / 1_000) * 1_000;

@@ -160,6 +160,7 @@ test('a phone of an earlier release asks for a new code, and keeps its draft', T
   const desk = await stage.open('#/team');
   const rows = desk.page.getByTestId('phone').filter({ hasText: 'Old phone' });
   await rows.getByText('Needs a new QR code').waitFor();
+  await assertAccessible(desk.page, 'a phone that needs a new code');
   await screenshotThemes(desk.page, 'phone-needs-code');
 
   await page.goto((await addPhone('Old phone')).href);

@@ -18,7 +18,6 @@ async function teamsOf(member: Asked): Promise<readonly string[]> {
   return teams.map(({ name, hasEncryptedData }) => `${name} ${hasEncryptedData ? 'encrypted' : 'plain'}`);
 }
 
-// @tier full
 test('a further team stays plain only if somebody declines, and a copy into it warns', TIMEOUT, async () => {
   const office = await stage.start('office', ['--create-team', 'Office', '--partitions', '8']);
   await office.ask('PUT', '/v1/buckets/notes/keys/Plan.md', {

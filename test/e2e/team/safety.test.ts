@@ -36,7 +36,6 @@ test('with one of three devices off, a restarted device is safe to close, and no
   await close(opened);
 });
 
-// @tier full
 test('cloned computers say that they share one copy, and one click separates them', TIMEOUT, async () => {
   const first = await stage.start('first', [...ALONE, '--name', 'Desk 1'], 'image');
   const { invite } = (await first.ask('POST', '/v1/invites', { body: '{}' })).json();

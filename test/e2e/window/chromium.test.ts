@@ -39,6 +39,7 @@ test('a window writes a note and merges two conflicts', TIMEOUT, async () => {
   await close(opened);
 });
 
+// @tier ci
 test('a version that arrives during a merge survives it', TIMEOUT, async () => {
   const [first, second] = [stage.member(0), stage.member(1)];
   const path = '/v1/buckets/notes/keys/late.md';
