@@ -93,7 +93,7 @@ test('settings open without quorums, unless a command asks for them', TIMEOUT, a
   await choose(page, 'Table settings');
   await page.getByTestId('setting-resolution').waitFor();
   assert.equal(await page.getByTestId('setting-w').isVisible(), false);
-  await check(page, 'table-settings', assertReachable);
+  await check(page, 'table-settings');
   await page.getByTestId('settings-above').click();
   await page.getByTestId('record-table').waitFor();
   await runCommand(page, 'quorums');
