@@ -84,7 +84,6 @@ test('reminders follow a corrected name and a merged spelling', TIMEOUT, async (
   }
 });
 
-// @tier full
 test('a second computer chooses its person, and shares a corrected name', TIMEOUT, async () => {
   const opened = await openWindow(stage.browser, await stage.start('laptop', ['--name', 'Laptop']));
   const { page } = opened;
