@@ -19,7 +19,6 @@ import { soon } from '../harness/polling.ts';
 const ENV = { RINGLEAF_NAME: 'Front desk', RINGLEAF_MACHINE: 'desktop', RINGLEAF_NO_DHT: '1' };
 const PASSPHRASE = 'correct horse & battery+';
 
-
 const unlock = async (page: Page, passphrase: string): Promise<void> => {
   await page.getByLabel('Passphrase').fill(passphrase);
   await page.getByRole('button', { name: 'Unlock' }).click();
