@@ -244,12 +244,12 @@ test('a name pattern matches titles, and not the names of files', async () => {
 // @tier ci
 test('the coverage includes every process of a run', async () => {
   const table = await measureCoverage(async (coverageDir) => {
-    for (const name of ['group-by', 'message-of'])
+    for (const name of ['message-of', 'serial-queue'])
       await runFile(sample(name, `import '${import.meta.resolve(`../../../main/shared/${name}.ts`)}';`), {
         coverageDir,
       });
   });
-  assert.deepEqual(table.match(/[\w-]+\.ts(?= +\| +\d)/g), ['group-by.ts', 'message-of.ts']);
+  assert.deepEqual(table.match(/[\w-]+\.ts(?= +\| +\d)/g), ['message-of.ts', 'serial-queue.ts']);
 });
 
 // @tier ci
