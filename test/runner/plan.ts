@@ -45,4 +45,6 @@ export const CONCURRENCY = {
 export const OWN_PROCESS: readonly string[] = [
   // It must be the first to read the limit of open files, which the module caches.
   'test/unit/main/desktop/platforms.test.ts',
+  // Timers that earlier files have left confuse its mocked clock.
+  'test/unit/main/server/api/http/refused-body.test.ts',
 ];
