@@ -41,7 +41,7 @@ export interface RunningMember extends SeatedMember {
   readonly token: string;
 }
 
-/** What a member process and a member in the test's own process have in common. */
+/** The interface that member processes and members in the test's own process share. */
 export interface ServingMember extends Omit<RunningMember, 'child' | 'log' | 'stop'> {
   stop(): Promise<unknown>;
 }
